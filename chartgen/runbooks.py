@@ -110,7 +110,8 @@ def _describe_rebuild(rebuild: RebuildPlan) -> Iterator[str]:
         yield (
             "No chart built from these values was found, so the upgrades keep only the values and flags shown below. "
             "If the running chart was built with --set, --mirror, --digests, --patches or --late, print this runbook "
-            "again with the same flags."
+            "again with the same flags. If it was adopted, use the values file that has the *.adopted.yaml file next to "
+            "it, or every workload will restart."
         )
     if rebuild.late:
         yield (

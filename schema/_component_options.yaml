@@ -30,37 +30,42 @@ aliases:
   verify_outgoing: tls.defaults.verify_outgoing
   verify_server_hostname: tls.internal_rpc.verify_server_hostname
 
+# agent options that affect only the agent that has them
+safe_options: &safe
+- alt_domain
+- audit.*
+- auto_encrypt.*_san
+- auto_reload_config
+- autopilot.disable_upgrade_migration
+- cache.*
+- check_update_interval
+- disable_anonymous_signature
+- disable_update_check
+- dns_config.*
+- enable_debug
+- enable_syslog
+- http_config.*_timeout
+- http_config.response_headers.*
+- leave_on_terminate
+- limits.*_conns_per_client
+- limits.*_timeout
+- limits.kv_max_value_size
+- limits.txn_max_req_len
+- log_*
+- node_meta*
+- performance.*
+- raft_snapshot_*
+- raft_trailing_logs
+- recursors
+- reporting.*
+- telemetry.*
+- tls.grpc.use_auto_cert
+- ui
+- ui_config.*
+
 rules:
-# these affect only the agent that has them
 - components: &agents [server, client]
-  options:
-  - alt_domain
-  - audit.*
-  - auto_encrypt.*_san
-  - auto_reload_config
-  - autopilot.disable_upgrade_migration
-  - cache.*
-  - check_update_interval
-  - disable_anonymous_signature
-  - disable_update_check
-  - dns_config.*
-  - enable_debug
-  - enable_syslog
-  - http_config.*_timeout
-  - http_config.response_headers.*
-  - leave_on_terminate
-  - limits.*
-  - log_*
-  - node_meta*
-  - performance.*
-  - raft_snapshot_*
-  - raft_trailing_logs
-  - recursors
-  - reporting.*
-  - telemetry.*
-  - tls.grpc.use_auto_cert
-  - ui
-  - ui_config.*
+  options: *safe
 
 # these have their own checks
 - components: [server]

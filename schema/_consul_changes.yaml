@@ -691,6 +691,31 @@ advice:
     - Before the upgrade, check that the volumes exist, and that they do not change the gossip key, TLS, ACLs, ports or datacenter.
     source: "Consul on Kubernetes: Helm chart reference, “extraVolumes”"
 
+  unverified:
+    consequence: restarts
+    label: needs review
+    about: other changes
+    reason: "chartgen cannot show that these changes are safe to apply unattended and to roll back: $parts"
+    steps: [Review each change (-v shows the fields) and supervise the upgrade.]
+    source: &versions "chartgen: Publishing, “Versions”"
+
+  unverified-storage:
+    consequence: loses-data
+    label: may lose data
+    about: server storage
+    reason: "chartgen cannot show that the servers will keep their data and identity after these changes: $parts"
+    steps:
+    - Keep these fields as they are, or save a snapshot and try the upgrade and its rollback on a test cluster first.
+    source: *versions
+
+  load-balancer-deleted:
+    consequence: loses-data
+    label: releases an address
+    about: load balancers
+    reason: the load balancer of $parts will be deleted, and a rollback will not bring its address back
+    steps: [Move its clients and DNS records to another address before the upgrade.]
+    source: "Kubernetes: Service, “type: LoadBalancer”"
+
   unassessed-options:
     consequence: restarts
     label: *operator

@@ -7,13 +7,14 @@ from pathlib import Path
 
 from chartgen import diff
 from chartgen.cli.build_file import open_revision
-from chartgen.cli.options import TransformFlags
+from chartgen.cli.options import TransformFlags, read_build_file
 from chartgen.compiler.baseline import baseline_file
 from chartgen.compiler.options import Options
 from chartgen.diff import gate, groups
 from chartgen.diff.state import ReleaseState
 from chartgen.findings import Finding, Rejected
 from chartgen.project import FILE
+from chartgen.project.entries import expand_charts
 from chartgen.project.revision import Revision
 from chartgen.target import resolve_target
 from chartgen.values import files, source
@@ -61,12 +62,29 @@ def read_states(
         hint = "if it was renamed, commit the rename separately; for a first installation, omit --fail-on"
         gaps.append(Finding("cannot-compare", f"cannot compare: {new.name} did not exist at {label}", hint=hint))
         warnings.append(Finding("no-release", f"comparing with {old.name}", hint=""))
-    if _has_build_file_changed(revision):
-        message = f"{FILE} has changed since {label}, and comparing one file does not cover that change"
+    if uncovered := _find_uncovered_change(revision, [*_iter_input_paths(state_files, inputs, adjustments)]):
+        message = f"{uncovered} has changed since {label}, and comparing one file does not cover that change"
         hint = f"omit the file to compare the charts in {FILE}"
         gaps.append(Finding("cannot-compare", f"cannot compare: {message}", hint=hint))
         warnings.append(Finding("cannot-compare", message, "unwise", hint=hint))
     return replace(old, findings=(*warnings, *old.findings)), new, gaps
+
+
+def _find_uncovered_change(revision: Revision, compared: list[str]) -> str:
+    """Return a changed file that the charts of the compared files also read, or "" if there is none."""
+    if _has_build_file_changed(revision):
+        return FILE
+    paths = set(map(os.path.normpath, compared))
+    for build in expand_charts(read_build_file()).builds:
+        if paths.isdisjoint(map(os.path.normpath, build.files)):
+            continue
+        for path in filter(None, (*build.files, *build.patches, build.digests, build.baseline)):
+            if os.path.normpath(path) in paths or not Path(path).is_file():
+                continue
+            old = revision.read(path) if revision.has(path) else None
+            if old != Path(path).read_bytes() and (old is not None or not revision.is_unversioned(path)):
+                return path
+    return ""
 
 
 def _has_build_file_changed(revision: Revision) -> bool:

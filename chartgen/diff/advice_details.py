@@ -17,6 +17,10 @@ from chartgen.schema import consul_versions
 from chartgen.values import tree
 
 _RUNNING_VALUES = "running-values.yaml"
+_BASELINE_REMINDER = (
+    "If the release was adopted, first copy its *.adopted.yaml file to running-values.adopted.yaml, or every workload "
+    "will restart"
+)
 # the build flags that a runbook accepts
 _BUILD_FLAGS = ("--late", "--mirror", "--digests", "--patches")
 _ENABLED_BY_RUNBOOK = ("global.tls.enabled", "global.acls.manageSystemACLs")
@@ -92,6 +96,7 @@ def _add_runbook_command(step: Step, edits: Sequence[ValueEdit], old: ReleaseSta
         get_values = ["helm", "get", "values", release, "--namespace", namespace, "--all", "--output", "yaml"]
         commands.append(f"{shlex.join(get_values)} > {_RUNNING_VALUES}")
         options = ("-f", _RUNNING_VALUES)
+        text = f"{text.removesuffix(':')}. {_BASELINE_REMINDER}:"
     build_options = _list_build_options(old, new)
     if old.flags is None:
         reminder = "Check that this command has the --late, --mirror, --digests and --patches of the running chart:"

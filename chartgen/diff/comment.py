@@ -16,6 +16,7 @@ from chartgen.findings import Finding
 from chartgen.impact.consequences import sort_by_severity
 from chartgen.impact.effects import Impact
 from chartgen.impact.steps import Step
+from chartgen.secrets.conceal import conceal_line, has_free_form
 from chartgen.values.user_text import escape_markdown, format_code_block, format_code_span, replace_nonprintable
 
 # a comment on GitHub has at most 65,536 characters; this leaves room for a few lines around the text
@@ -150,6 +151,7 @@ def _format_details(impact: Impact, spelling: bool) -> str:
         if spelling or field.changes_behavior:
             cause = format_causes(field.causes)
             body.append(f"@@ {field.display_path}{f'  # {cause}' if cause else ''} @@")
-            body += diff_lines(field.old, field.new)
+            is_hidden = has_free_form([field.old, field.new], field.path)
+            body += [conceal_line(line, field.path) if is_hidden else line for line in diff_lines(field.old, field.new)]
     lines = format_code_block(body or ["only the formatting differs"], "diff")
     return "\n".join([title, "", *workarounds, *lines, "", "</details>", ""])

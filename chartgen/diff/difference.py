@@ -34,7 +34,7 @@ _UPGRADE_PHRASES: Mapping[Consequence, str] = {
     "loses-data": "loses data",
     "restarts": "restarts pods",
     "reloads": "restarts no pods",
-    "nothing": "does not affect running pods",
+    "nothing": "restarts no pods",
 }
 _CONTEXT_LINES = 2
 _MAX_LINES = 60

@@ -4,14 +4,14 @@ import json
 import re
 import shlex
 from collections.abc import Iterator, Sequence
-from functools import partial
 from typing import Any, Literal, NamedTuple
 
 from chartgen.diff import comment, gate
 from chartgen.diff.difference import CONSEQUENCE_LABELS, UpgradeDiff
 from chartgen.diff.state import ReleaseState
-from chartgen.findings import Finding, format_path, has_errors
+from chartgen.findings import Finding, KeyPath, format_path, has_errors
 from chartgen.impact.consequences import CONSEQUENCES, Consequence
+from chartgen.secrets.conceal import conceal
 from chartgen.secrets.redact import redact_change
 from chartgen.values import tree
 from chartgen.values.user_text import escape_markdown, format_code_block, format_code_cell, format_code_span
@@ -70,9 +70,13 @@ def abbreviate_revision(since: str) -> str:
 def list_changed_values(new: ReleaseState, old: ReleaseState) -> tuple[str, ...]:
     """Format each value that differs, such as `server.replicas: 3 → 5`, with secrets redacted."""
     before, after = old.values or {}, new.values or {}
-    to_json = partial(json.dumps, ensure_ascii=False)
+
+    def format_change(path: KeyPath, value: Any) -> str:
+        sides = redact_change(tree.get_value(before, path), value, path)
+        return " → ".join(json.dumps(conceal(side, path), ensure_ascii=False) for side in sides)
+
     return tuple(
-        f"{format_path(path)}: {' → '.join(map(to_json, redact_change(tree.get_value(before, path), value, path)))}"
+        f"{format_path(path)}: {format_change(path, value)}"
         for path, value in tree.collect_leaves(tree.diff_from_defaults(after, before)).items()
         if path
     )

@@ -21,7 +21,7 @@ from chartgen.kubernetes.accessors import get_map
 from chartgen.kubernetes.pod_template import get_pod_spec
 from chartgen.render import scalar
 from chartgen.schema import bundled_paths, consul_versions
-from chartgen.secrets.redact import redact
+from chartgen.secrets.conceal import conceal
 from chartgen.values import find_origin, tree
 from chartgen.values.user_text import replace_nonprintable
 
@@ -107,7 +107,7 @@ def _build_finding_row(finding: Finding) -> Row:
 
 def _iter_value_rows(state: ReleaseState) -> Iterator[Row]:
     """Yield a row for each value that differs from its default: its key, value and source."""
-    for path, value in tree.collect_leaves(redact(metadata.extract_overrides(state.values or {}))).items():
+    for path, value in tree.collect_leaves(conceal(metadata.extract_overrides(state.values or {}))).items():
         origin = find_origin(path, state.sources)
         yield (
             format_path(path),

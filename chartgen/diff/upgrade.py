@@ -15,8 +15,7 @@ from chartgen.diff.consul_change import check_chart_version, find_consul_change
 from chartgen.diff.difference import UpgradeDiff
 from chartgen.diff.release_values import advise_on_rejected_values
 from chartgen.diff.state import ReleaseState
-from chartgen.impact.consul import advise_on_changes
-from chartgen.impact.effects import choose_bump, predict_impacts
+from chartgen.impact.effects import advise_on_upgrade, choose_bump, predict_impacts
 from chartgen.impact.object_diff import Change
 from chartgen.impact.steps import Advice, Step, parse_step
 from chartgen.render import context, environment
@@ -36,7 +35,7 @@ def assess_upgrade(changes: Sequence[Change], old: ReleaseState, new: ReleaseSta
     """Assess the upgrade between two states that differ by `changes`."""
     consul_change = find_consul_change(changes, old, new)
     consul_advice = complete_advice(
-        (*check_chart_version(changes, old, new), *advise_on_changes(changes)), old, new, consul_change
+        (*check_chart_version(changes, old, new), *advise_on_upgrade(changes)), old, new, consul_change
     )
     all_advice = (*consul_advice, *_advise_on_versions(old, new))
     version_bump = "major" if consul_change else choose_bump(changes)

@@ -2,15 +2,14 @@
 
 import re
 from dataclasses import replace
+from fnmatch import fnmatchcase
 
-from chartgen.findings import Finding, format_path
+from chartgen import bundle
+from chartgen.findings import Finding, KeyPath, format_path
 from chartgen.findings.hints import Edit, Hint
 
 # keys that a running cluster must keep, or can change only in several steps
 _DISRUPTIVE_KEYS = (
-    "fullnameOverride",
-    "nameOverride",
-    "global.name",
     "global.datacenter",
     "global.domain",
     "global.acls.manageSystemACLs",
@@ -20,17 +19,21 @@ _DISRUPTIVE_KEYS = (
     "global.gossipEncryption.autoGenerate",
     "global.gossipEncryption.secretKey",
     "global.gossipEncryption.secretName",
+    "global.openshift.isOcpGreaterthan4_18",
     "global.secretsBackend.vault.enabled",
     "global.tls.caKey.secretName",
     "global.tls.enabled",
     "connectInject.consulNamespaces.mirroringK8S",
     "syncCatalog.consulNamespaces.mirroringK8S",
     "server.ports.serflan.port",
+    "server.replicas",
     "server.storage",
     "server.storageClass",
 )
 # keys that are safe to enable, but take the servers, the mesh or its custom resources with them when disabled
 _DISRUPTIVE_WHEN_DISABLED = ("global.enabled", "server.enabled", "server.connect", "connectInject.enabled")
+# the last key of a name or an image
+_IDENTITY_KEY = re.compile(r"name|\w*[nN]ameOverride|\w+Prefix|consul\w*Namespace|image(?!Pull)\w*")
 _PODS_KEY = re.compile(r"(?<![\w.])pods\.[a-z<]")
 
 
@@ -40,7 +43,9 @@ def add_caveats(finding: Finding) -> Finding:
     # a finding about `pods` is for a user who already relies on it
     if _PODS_KEY.search(hint) and finding.path[:1] != ("pods",):
         hint = _append_sentence(hint, "The official chart ignores `pods`")
-    if keys := [format_path(edit.path) for edits in hint.alternatives for edit in edits if _is_disruptive(edit)]:
+    keys = [format_path(edit.path) for edits in hint.alternatives for edit in edits if _is_disruptive(edit)]
+    # the fix for a vulnerability is a patch release of the same image
+    if keys and finding.code != "known-hole" and "`chartgen diff`" not in hint:
         hint = warn_of_disruption(hint, keys[0])
     return finding if hint == finding.hint else replace(finding, hint=hint)
 
@@ -55,7 +60,20 @@ def warn_of_disruption(hint: Hint, key: str) -> Hint:
 
 def _is_disruptive(edit: Edit) -> bool:
     key = format_path(edit.path)
-    return key in _DISRUPTIVE_KEYS or (key in _DISRUPTIVE_WHEN_DISABLED and edit.value is False)
+    if edit.path[1:2] == ("extraConfig",):
+        return not _is_safe_agent_option(".".join(step for step in edit.path[2:] if isinstance(step, str)))
+    if key in _DISRUPTIVE_WHEN_DISABLED:
+        return edit.value is False
+    return key in _DISRUPTIVE_KEYS or is_identity_key(edit.path)
+
+
+def is_identity_key(path: KeyPath) -> bool:
+    """Return whether a key holds a name or an image."""
+    return any(_IDENTITY_KEY.fullmatch(str(step)) for step in path[-1:])
+
+
+def _is_safe_agent_option(option: str) -> bool:
+    return any(fnmatchcase(option, pattern) for pattern in bundle.load_table("component_options")["safe_options"])
 
 
 def _append_sentence(hint: Hint, sentence: str) -> Hint:

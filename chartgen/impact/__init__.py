@@ -5,6 +5,7 @@
 - `effects` predicts what each change does in Kubernetes, with `workloads` (pods) and `immutable` (rejected updates).
 - `consul` predicts the impact on a Consul cluster, with `migrations` (gossip, TLS, ACLs), `upgrade_path` (Consul
   versions) and `option_changes` (all other options).
+- `unverified` reports every other change, unless `safe_changes` knows it to be safe.
 - `servers` and `component_options` read Consul's configuration from the objects.
 - `steps` defines the data types of that advice, and `advice_table` creates them from the advice table.
 """

@@ -3,13 +3,14 @@
 The messages are in `schema/_effects.yaml`. Immutable fields are handled in `immutable`.
 """
 
+import re
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from difflib import get_close_matches
 from typing import Any, Literal
 
-from chartgen.impact import consul, immutable
+from chartgen.impact import consul, immutable, unverified
 from chartgen.impact.consequences import (
     CONSEQUENCES,
     Consequence,
@@ -20,6 +21,8 @@ from chartgen.impact.consequences import (
 )
 from chartgen.impact.normalize import list_child_maps
 from chartgen.impact.object_diff import Change
+from chartgen.impact.safe_changes import list_unverified_parts
+from chartgen.impact.steps import Advice
 from chartgen.impact.workloads import (
     CONFIG_REFERENCE_FIELDS,
     WORKLOADS,
@@ -62,16 +65,37 @@ def predict_impacts(changes: Sequence[Change]) -> tuple[Impact, ...]:
     return tuple(Impact(change, tuple(effects) or (Effect("nothing", ""),)) for change, effects in sorted_effects)
 
 
+def advise_on_upgrade(changes: Sequence[Change]) -> tuple[Advice, ...]:
+    """Return the advice for Consul, and for the changes that are not known to be safe."""
+    if not changes or _is_first_installation(changes):
+        return consul.advise_on_changes(changes)
+    applied = [change for change in changes if _is_applied(change)]
+    advice = (*consul.advise_on_changes(changes), *unverified.advise_on_losses(applied))
+    # a procedure such as enabling TLS changes many fields, and already requires an operator
+    if any(item.consequence != "nothing" and not item.is_rollback_only for item in advice):
+        return advice
+    accepted = [impact.change for impact in predict_impacts(changes) if impact.consequence not in HARMFUL_CONSEQUENCES]
+    return (*advice, *unverified.advise_on_unverified([change for change in accepted if _is_applied(change)]))
+
+
+def _is_applied(change: Change) -> bool:
+    """Return whether an upgrade acts on a change, unlike on a kept object or on a hook for another event."""
+    annotations = get_map(get_map(change.new or change.old, "metadata"), "annotations")
+    if change.what == "removed":
+        return not is_hook(change.old) and annotations.get("helm.sh/resource-policy") != "keep"
+    return not is_hook(change.new) or re.search("upgrade|rollback", str(annotations["helm.sh/hook"])) is not None
+
+
 def predict_consequence(changes: Sequence[Change]) -> Consequence:
     """Return the most severe consequence for Kubernetes and Consul, or "nothing" if there are no changes."""
-    return find_worst_consequence((*consul.advise_on_changes(changes), *predict_impacts(changes)))
+    return find_worst_consequence((*advise_on_upgrade(changes), *predict_impacts(changes)))
 
 
 def choose_bump(changes: Sequence[Change]) -> Bump | None:
     """Return the chart version bump that the changes require.
 
-    - major: the upgrade is rejected or harmful, needs an operator, or cannot be rolled back
-    - minor: objects are added or removed, and no data is lost in either direction
+    - major: the upgrade is rejected or harmful, needs an operator, or is not known to be safe
+    - minor: harmless objects are added, or hooks are removed
     - patch: the API server stores something different
     - None: the API server stores the same
     """
@@ -98,8 +122,8 @@ def _explain_major_bump(changes: Sequence[Change]) -> str:
         if effect.consequence in HARMFUL_CONSEQUENCES or effect.needs_operator
     ]
     reasons += [
-        (advice.consequence, f"{advice.about}: {advice.label or advice.reason}")
-        for advice in consul.advise_on_changes(changes)
+        (advice.consequence, _summarize_advice(advice))
+        for advice in advise_on_upgrade(changes)
         if advice.consequence != "nothing"
     ]
     return next((text for severity in CONSEQUENCES for consequence, text in reasons if consequence == severity), "")
@@ -108,7 +132,8 @@ def _explain_major_bump(changes: Sequence[Change]) -> str:
 def _predict_effects(change: Change, changes: Sequence[Change], index: WorkloadIndex) -> Iterator[Effect]:
     """Yield the effects of `change`, unsorted. `changes` holds all changes of the upgrade."""
     if change.what == "added":
-        yield Effect("nothing", "will be created; running objects are not affected")
+        may_interfere = _is_applied(change) and list_unverified_parts(change) and not _is_first_installation(changes)
+        yield Effect("reloads" if may_interfere else "nothing", "will be created")
         yield from _check_rollback_data_loss(change, changes)
     elif change.what == "removed":
         yield _predict_removal_effect(change, changes)
@@ -130,6 +155,12 @@ def _check_rollback_data_loss(added: Change, changes: Sequence[Change]) -> Itera
     removal = _predict_removal_effect(replace(added, what="removed", old=added.new, new=None), ())
     if removal.consequence == "loses-data" and not _is_first_installation(changes):
         yield create_effect("rollback-loses-data", added, reason=removal.reason)
+
+
+def _summarize_advice(advice: Advice) -> str:
+    # only the reason names the unverified fields
+    is_unverified = advice.about == unverified.SUBJECT
+    return advice.reason if is_unverified else f"{advice.about}: {advice.label or advice.reason}"
 
 
 def _is_first_installation(changes: Sequence[Change]) -> bool:

@@ -221,7 +221,7 @@ def _diff_lists(kind: str, old: list[Any], new: list[Any], path: KeyPath) -> Ite
     if field_name in ("command", "args"):
         is_equivalent = equivalence.is_same_command(field_name, old, new)
     elif field_name == "rules" and kind in ("ClusterRole", "Role"):
-        is_equivalent = _expand_permissions(old) == _expand_permissions(new)
+        is_equivalent = expand_permissions(old) == expand_permissions(new)
     elif equivalence.is_unordered_list(kind, field_name):
         old_sorted, new_sorted = (
             sorted(_serialize_canonically(kind, item, field_name) for item in items) for items in (old, new)
@@ -270,7 +270,7 @@ def _serialize_canonically(kind: str, item: Any, name: str) -> str:
     return json.dumps(sort_node(item, name), default=str)
 
 
-def _expand_permissions(rules: list[Any]) -> frozenset[tuple[str, ...]]:
+def expand_permissions(rules: list[Any]) -> frozenset[tuple[str, ...]]:
     """Expand the RBAC rules of a role into permissions with one verb and one resource each."""
     permissions: set[tuple[str, ...]] = set()
     for rule in rules:

@@ -12,6 +12,8 @@ from chartgen.diff import upgrade
 from chartgen.diff.consul_change import find_consul_change
 from chartgen.diff.state import ReleaseState
 from chartgen.findings import Finding, Fix, KeyPath, Rejected, flatten_findings, format_path
+from chartgen.findings.caveats import is_identity_key
+from chartgen.impact import unverified
 from chartgen.schema import chart_versions, removed
 from chartgen.values import helm_scalar, source, tree
 from chartgen.values.inputs import LoadedValues
@@ -149,8 +151,12 @@ def _assess_upgrade(old: UserValues, new: UserValues, changed: Collection[KeyPat
         return difference.harm_reason
     if change := find_consul_change(changes, old_state, new_state):
         return f"the Consul version will change from {change.old} to {change.new}"
+    # a fix applies what the user wrote, so an unverified change stops it only if a name or an image changes
+    ignored = "" if any(map(is_identity_key, changed)) else unverified.SUBJECT
     reasons = [
-        advice.reason for advice in difference.advice if advice.consequence != "nothing" and not advice.is_rollback_only
+        advice.reason
+        for advice in difference.advice
+        if advice.consequence != "nothing" and not advice.is_rollback_only and advice.about != ignored
     ]
     reasons += [
         f"{impact.change.title}: {effect.reason}"

@@ -7,7 +7,6 @@ from ipaddress import ip_address
 
 from chartgen import schema
 from chartgen.findings import Hint
-from chartgen.findings.caveats import warn_of_disruption
 from chartgen.findings.hints import Edit, combine_hints, remove, set_to, set_to_choice
 from chartgen.rules.helpers import Values, get_value, has_agent_option, has_external_config, to_int
 from chartgen.rules.rule import RuleFinding, check_secret_reference, report_missing_dependency, rule
@@ -105,9 +104,6 @@ def server_replicas_even(values: Values, facts: Facts) -> Iterator[RuleFinding]:
         ]
         suffix = ", and update server.bootstrapExpect to match" if len(count_paths) > 1 else ""
         hint = Hint(f"use {replicas - 1} or {replicas + 1} servers{suffix}", alternatives)
-        if replicas == 2:
-            # scaling down to one server loses quorum
-            hint = warn_of_disruption(hint, "server.replicas")
         yield RuleFinding(
             f"{replicas} servers tolerate no more failures than {replicas - 1}", ("server.replicas",), hint
         )

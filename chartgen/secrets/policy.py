@@ -17,21 +17,21 @@ MASK = "•"
 # both patterns at install time, so they must be valid in Go's RE2 as well.
 REFERENCE_KEYS = r"[sS]ecret(?:Name|Key)\b|[sS]ecretsBackend|PullSecrets"
 SUSPECT = (
-    r"(?i)secret|token|pass|pwd|licen[cs]e|credential|encrypt|authorization|bearer |connection.?string|stringData"
+    r"(?i)secret|token|pass|pwd|licen[cs]e|credential|encrypt|authorization|bearer |basic |connection.?string|stringData"
     r"|(?:api|app|access|account|auth|ca|client|gossip|hmac|master|private|shared|signing)[-_ .]?key"
-    r"|://[^/ ]*@|[a-z0-9+/]{22}=|hv[bsr][.]|eyJ|MV4UU43B|LS0tLS1CRUdJTi"
+    r"|auth\b|_key|_dsn\b|_pw\b|cookie|://[^/ ]*@|[a-z0-9+/]{22}=|hv[bsr][.]|eyJ|MV4UU43B|LS0tLS1CRUdJTi"
 )
 
 # The end of a secret's name, written as lowercase words with underscores.
 _SECRET_NAME = (
     r"(?:token|password|passwd|passphrase|licen[cs]e|credentials?|authorization|connection_string|gossip_encryption"
-    r"|(?:^|_)(?:pass|pwd|encrypt|secret_id)"
+    r"|(?:^|_)(?:pass|pw|pwd|encrypt|secret_id|dsn|cookie|(?:basic|http|proxy)_auth)"
     r"|(?:^|_)(?:api|app|client|shared|webhook)_?secret"
     r"|(?:^|_)(?:api|app|access|account|auth|ca|client|encrypt|encryption|gossip|hmac|licen[cs]e|master|private"
     r"|shared|signing)_?key)$"
 )
 # Environment variables may have a qualifier after the word, as in DB_PASSWORD_READONLY, unless it names something else.
-_SECRET_VARIABLE = r"(?:^|_)(?:TOKEN|PASSWORD|SECRET|API_KEY)_"
+_SECRET_VARIABLE = r"(?:^|_)(?:TOKEN|PASSWORD|SECRET|API_KEY)_|_AUTH$|(?<!PUBLIC)_KEY$"
 _OTHER_VARIABLE = (
     r"_(?:ADDR|ARN|AUDIENCE|BACKEND|DIR|ENABLED|ENDPOINT|FILE|HEADER|ID|LENGTH|MOUNT|NAME|NAMESPACE|PATH|ROLE|SECONDS"
     r"|TIMEOUT|TTL|TYPE|URI|URL|VERSION)$"
@@ -60,11 +60,36 @@ _CONTENT_PATTERNS = {
     "a password in a URL": r"://[^\s/:@\"']*:([^\s/\"']+)@",
     "a token in a URL": r"://([\w-]{20,})@",
     "a bearer token": r"\bBearer ([\w.~+/=-]{12,})",
+    "basic credentials": r"\bBasic ((?=[a-z]*[A-Z0-9]\w*[A-Z0-9])[A-Za-z0-9+/]{12,}=*)",
     "a gossip key": r"(?<![\w+/-])([A-Za-z0-9+/]{43}=|[A-Za-z0-9+/]{22}==)(?![\w+/=])",
     "a Consul license": r"\b(0[12]MV4UU43B[A-Z0-9]{16,})",
     "a Vault token": r"\b(hv[bsr]\.[\w-]{20,})",
     "a JSON Web Token": r"(?<![\w-])(eyJ[\w-]{8,}\.[\w-]{8,}\.[\w-]{8,})",
 }
+
+# Keys below which users write arbitrary names and values.
+_FREE_FORM_KEY = (
+    r"args|command|data|env|join|(?:additional|customExporter|extra)Config|extraEnvironmentVars|\w*ExtraArgs"
+    r"|\w*[hH]eaders?"
+)
+# Names in free-form places whose values may be published, and values that may be published under any name.
+_PUBLISHABLE_NAME = (
+    r"(?i)(?:.*[-_.])?(?:log[-_]?level|datacenter|domain|image|namespace|partition|policy|port|timeout|ttl|interval"
+    r"|(?:cpu|memory)-(?:limit|request))|name|secretName|fieldPath|GOGC|GOMAXPROCS|GOMEMLIMIT|TZ"
+)
+_PUBLISHABLE_VALUE = rf"(?i:true|false|null)?|-?\d{{1,5}}(?:ms|[smh])?|{REDACTED}|\d+ more lines"
+
+
+def is_free_form(keys: Sequence[str | int]) -> bool:
+    """Return whether the keys lead into a place with arbitrary content, such as environment variables or a script."""
+    return any(re.fullmatch(_FREE_FORM_KEY, str(key)) for key in keys)
+
+
+def is_publishable(keys: Sequence[str | int], value: str) -> bool:
+    """Return whether a value in a free-form place is known to be harmless."""
+    name = next((key for key in reversed(keys) if isinstance(key, str) and key != "value"), "")
+    is_word = re.fullmatch(r"[\w./:@-]+", value) is not None
+    return bool(re.fullmatch(_PUBLISHABLE_VALUE, value) or (is_word and re.fullmatch(_PUBLISHABLE_NAME, name)))
 
 
 def might_be_secret(text: str) -> bool:

@@ -4,6 +4,7 @@ Text is scanned for `name: value` and `name=value` instead of being parsed, so t
 shell scripts, cloud auto-join strings and `--set` flags, even when they have syntax errors or are truncated.
 """
 
+import json
 import re
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
@@ -75,11 +76,23 @@ def _walk_secrets(node: Any, path: KeyPath, keys: tuple[str, ...]) -> Iterator[S
             yield Secret(path, keys[-1], text)
             return
         end = 0
-        candidates = (*_scan_assignments(text, keys), *find_secret_content(text))
+        candidates = (*_scan_assignments(text, keys), *_scan_json(text, keys), *find_secret_content(text))
         for start, stop, name in sorted(candidates, key=lambda candidate: (candidate[0], -candidate[1])):
             if stop > end:
                 start, end = max(start, end), stop
                 yield Secret(path, name, text[start:end], start)
+
+
+def _scan_json(text: str, keys: tuple[str, ...]) -> Iterator[tuple[int, int, str]]:
+    """Yield the strings that are secret in the parsed form of a JSON object, which is the form that rules check."""
+    try:
+        secrets = [*_walk_secrets(json.loads(text), (), keys)] if text.lstrip().startswith("{") else []
+    except (ValueError, RecursionError):
+        return
+    names = {secret.text: secret.name for secret in secrets}
+    for string in re.finditer(r'"((?:[^"\\]|\\.)*+)"', text) if names else ():
+        if name := names.get(json.loads(string[0])):
+            yield *string.span(1), name
 
 
 def _scan_assignments(text: str, keys: tuple[str, ...]) -> Iterator[tuple[int, int, str]]:

@@ -75,3 +75,12 @@ def test_changed_build_file_fails_the_gate_of_one_file() -> None:
     write_files({"chartgen.yaml": build_file.replace("1.21", "2.1")})
     result = compare("values.yaml")
     assert (result.returncode, "chartgen.yaml has changed" in result.stdout) == (1, True)
+
+
+@pytest.mark.parametrize("file", ["base.yaml", "patches.yaml"])
+def test_changed_input_of_the_same_chart_fails_the_gate_of_one_file(file: str) -> None:
+    project = "charts:\n- {name: consul, values: [base.yaml, values.yaml], patches: [patches.yaml]}\n"
+    commit({"chartgen.yaml": project, "base.yaml": LARGE, "values.yaml": REPLICAS, "patches.yaml": "patches: []\n"})
+    write_files({file: SMALL})
+    result = compare("values.yaml")
+    assert (result.returncode, f"{file} has changed" in result.stdout) == (1, True)

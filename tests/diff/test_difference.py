@@ -19,7 +19,7 @@ import chartgen
 from chartgen.diff import comment, difference
 from chartgen.diff.text import format_diff
 from chartgen.findings import format_path
-from chartgen.impact import consul, effects, object_diff
+from chartgen.impact import effects, object_diff
 from chartgen.impact.consequences import CONSEQUENCES
 from tests.support import compiled
 from tests.support.diff_cases import CASES, read_objects
@@ -143,7 +143,7 @@ def test_malformed_objects_can_be_compared(number: int) -> None:
         old, new = mutate(one, draw), mutate(one, draw)
         found = object_diff.diff_objects([old], [new], "consul")
         shown = difference.UpgradeDiff(
-            "a", "b", effects.predict_impacts(found), consul.advise_on_changes(found), effects.choose_bump(found)
+            "a", "b", effects.predict_impacts(found), effects.advise_on_upgrade(found), effects.choose_bump(found)
         )
         assert old != new or found == ()
         assert format_diff(shown, spelling=True, details=True) and comment.format_comment(shown, spelling=True)

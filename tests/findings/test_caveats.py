@@ -19,6 +19,12 @@ def find_hint(values: str, code: str) -> str:
     [
         ("global: {acls: {manageSystemACLs: true}}", "acls-without-tls", "global.tls.enabled"),
         ("server: {extraConfig: {datacenter: eu1}}", "extra-config-undoes-chart", "global.datacenter"),
+        (
+            "server: {extraConfig: {data_dir: /consul/data/v2}}",
+            "extra-config-undoes-chart",
+            "server.extraConfig.data_dir",
+        ),
+        ("server: {replicas: 4}", "server-replicas-even", "server.replicas"),
         ("server: {auditLogs: {enabled: true}}", "audit-log-without-acls", "global.acls.manageSystemACLs"),
         ("server: {storage: 1Mi}", "server-storage-too-small", "server.storage"),
         ("server: {replicas: 2}", "server-replicas-even", "server.replicas"),
@@ -34,7 +40,6 @@ def test_disruptive_hint_points_to_diff(values: str, code: str, key: str) -> Non
 @pytest.mark.parametrize(
     ("values", "code"),
     [
-        ("server: {replicas: 4}", "server-replicas-even"),
         ("{connectInject: {enabled: false}, meshGateway: {enabled: true}}", "mesh-gateway-without-injector"),
     ],
 )

@@ -24,7 +24,7 @@ STEPS: dict[str, tuple[dict[str, Any], str]] = {
     "nothing": ({}, "0.1.0"),
     "a default that is spelt out": ({"server": {"replicas": 3, "storage": "10Gi"}}, "0.1.0"),
     "a configuration": ({"server": {"replicas": 3, "logLevel": "debug"}}, "0.1.1"),
-    "objects that come": ({"server": {"replicas": 3}, "syncCatalog": {"enabled": True}}, "0.2.0"),
+    "objects that come": ({"server": {"replicas": 3}, "ingressGateways": {"enabled": True}}, "0.2.0"),
     "a volume of another size": ({"server": {"replicas": 3, "storage": "20Gi"}}, "1.0.0"),
 }
 
@@ -82,7 +82,7 @@ def test_bumps_follow_semantic_versioning(
     for number in there:
         made = chartgen.compile(BASE, version=number)
         made.publish(tmp_path)
-    changed = chartgen.compile({**BASE, "syncCatalog": {"enabled": True}}) if there else old
+    changed = chartgen.compile({**BASE, "ingressGateways": {"enabled": True}}) if there else old
     assert versions.publish_chart(changed, tmp_path, step=step).decision.chart.version == version
 
 

@@ -1,0 +1,79 @@
+"""Advice for changes that no specific check explains, and that are not known to be safe."""
+
+import json
+import posixpath
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+from chartgen.impact.advice_table import create_advice
+from chartgen.impact.normalize import list_child_maps, normalize_object
+from chartgen.impact.object_diff import Change
+from chartgen.impact.safe_changes import list_unverified_parts
+from chartgen.impact.servers import find_main_container, find_workload
+from chartgen.impact.steps import Advice
+from chartgen.kubernetes.accessors import as_map, get_map
+from chartgen.kubernetes.pod_template import get_pod_spec
+
+# the `about` of the advice for unverified changes
+SUBJECT = "other changes"
+_MAX_PARTS = 6
+# a server's data, and the configuration that says where it is
+_DIRECTORIES = ("/consul/data", "/consul/config")
+# words in a container's command, hooks or environment that can move or delete the data
+_DATA_WORD = re.compile(r"""/consul/data[^\s"'\\]*|-data-dir[= ]?[^\s\\]*|-dev\b|data_dir|CONSUL_DATA_DIR""")
+
+
+def advise_on_losses(changes: Sequence[Change]) -> Iterator[Advice]:
+    """Report changes to the servers' storage and identity, and load balancers that are deleted."""
+    for change in changes:
+        if change.what == "changed" and find_workload([as_map(change.old)], "StatefulSet", "server"):
+            old, new = (_describe_storage(normalize_object(as_map(data))) for data in (change.old, change.new))
+            if parts := [f"{change.title} {name}" for name in old | new if old.get(name) != new.get(name)]:
+                yield create_advice("unverified-storage", parts=_format_parts(parts))
+    released = [change.title for change in changes if _is_load_balancer(change.old) > _is_load_balancer(change.new)]
+    if released:
+        yield create_advice("load-balancer-deleted", parts=_format_parts(released))
+
+
+def advise_on_unverified(changes: Sequence[Change]) -> Iterator[Advice]:
+    """Report the objects and fields that are not known to be safe to change."""
+    if parts := [part for change in changes for part in list_unverified_parts(change)]:
+        yield create_advice("unverified", parts=_format_parts(parts))
+
+
+def _format_parts(parts: Sequence[str]) -> str:
+    more = f" and {len(parts) - _MAX_PARTS} more" if len(parts) > _MAX_PARTS else ""
+    return ", ".join(parts[:_MAX_PARTS]) + more
+
+
+def _is_load_balancer(data: Mapping[str, Any] | None) -> bool:
+    return as_map(data).get("kind") == "Service" and get_map(data, "spec").get("type") == "LoadBalancer"
+
+
+def _describe_storage(statefulset: Mapping[str, Any]) -> dict[str, Any]:
+    """Return, by field, what decides which data a server starts with. PVC templates are immutable, so not included."""
+    spec, pod = get_map(statefulset, "spec"), get_pod_spec(statefulset)
+    claims = {get_map(claim, "metadata").get("name") for claim in list_child_maps(spec, "volumeClaimTemplates")}
+    volumes = {volume.get("name"): volume for volume in list_child_maps(pod, "volumes")}
+    agent = find_main_container(pod)
+    fields: dict[str, Any] = {"spec.ordinals": get_map(spec, "ordinals").get("start") or 0}
+    for container in (*list_child_maps(pod, "initContainers"), *list_child_maps(pod, "containers")):
+        prefix = f"containers[{container.get('name')}]"
+        behavior = [container.get(key) for key in ("command", "args", "env", "lifecycle")]
+        for mount in list_child_maps(container, "volumeMounts"):
+            name, directory = mount.get("name"), str(mount.get("mountPath"))
+            if container is agent and (name in claims or _overlaps_directories(directory)):
+                fields[f"{prefix}.volumeMounts[{directory}]"] = (mount, volumes.get(name))
+            elif name in claims and not mount.get("readOnly"):
+                fields[prefix] = (mount, behavior)
+        if container is agent:
+            # older charts pass the default directory as a flag
+            words = set(_DATA_WORD.findall(json.dumps(behavior, default=str))) - {f"-data-dir={_DIRECTORIES[0]}"}
+            fields[f"{prefix} (data directory)"] = words
+    return fields
+
+
+def _overlaps_directories(mount_path: str) -> bool:
+    path = posixpath.normpath(mount_path).rstrip("/") + "/"
+    return any(path.startswith(f"{directory}/") or f"{directory}/".startswith(path) for directory in _DIRECTORIES)

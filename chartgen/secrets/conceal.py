@@ -1,0 +1,60 @@
+"""Hide free-form values in output that is published: pull request comments, change lists, READMEs and HTML reports.
+
+A secret under an unrelated name cannot be recognized, so these values are shown only if the policy knows them to be
+harmless.
+"""
+
+import json
+import re
+from collections.abc import Mapping
+from contextlib import suppress
+from typing import Any
+
+from chartgen.findings import KeyPath
+from chartgen.secrets.policy import is_free_form, is_publishable
+from chartgen.secrets.redact import describe_length, redact
+from chartgen.secrets.search import get_entry_names
+
+# a line of JSON, YAML, a script or a diff of them: punctuation around an optional name and a value
+_LINE = re.compile(
+    r"""(?s)(?P<start>[-+\s"'{\[]*(?:(?P<name>[A-Za-z_][\w./-]*)["']?(?:=|:(?:\s+|$))["']?)?)(?P<value>.*)"""
+)
+_LINE_END = " \t\"',\\{}[]|⋯"
+
+
+def conceal(data: Any, keys: KeyPath = ()) -> Any:
+    """Return data without its secrets, and without the free-form values that are not known to be harmless."""
+    return _conceal_node(redact(data, keys), keys)
+
+
+def has_free_form(data: Any, keys: KeyPath) -> bool:
+    """Return whether data has a free-form value that must not be published."""
+    return bool(_conceal_node(data, keys) != data)
+
+
+def conceal_line(line: str, keys: KeyPath) -> str:
+    """Replace the value in a line of free-form text with its length, unless it is known to be harmless."""
+    match = _LINE.match(line)
+    if match is None:
+        return line
+    value = match["value"].rstrip(_LINE_END)
+    if is_publishable((*keys, match["name"]) if match["name"] else keys, value):
+        return line
+    return match["start"] + describe_length(len(value)) + match["value"][len(value) :]
+
+
+def _conceal_node(node: Any, keys: KeyPath) -> Any:
+    if isinstance(node, Mapping):
+        return {key: _conceal_node(item, (*keys, *get_entry_names(node, key))) for key, item in node.items()}
+    if isinstance(node, list):
+        return [_conceal_node(item, keys) for item in node]
+    if node is None or not is_free_form(keys) or is_publishable(keys, str(node)):
+        return node
+    if str(node).lstrip().startswith("{"):
+        with suppress(ValueError):
+            parsed = json.loads(node)
+            concealed = _conceal_node(parsed, keys)
+            return node if concealed == parsed else json.dumps(concealed, ensure_ascii=False)
+    if "\n" in str(node).strip() or keys[-1] in ("args", "command"):
+        return "\n".join(conceal_line(line, keys) for line in str(node).split("\n"))
+    return describe_length(len(str(node)))
