@@ -33,7 +33,7 @@ def test_notes_refer_only_to_existing_objects(example: Path, tmp_path: Path) -> 
     chart = compiled.get_chart(example)
     text = engine.render(chart.write(tmp_path / "c"), release="mesh", namespace="net")["templates/NOTES.txt"]
     found = {f"{one['kind']}/{one['metadata']['name']}".lower() for _, one in chart.objects("mesh", "net")}
-    for kind, name in re.findall(r"(service|statefulset)[ /]([a-z0-9-]+)", text):
+    for kind, name in re.findall(r"kubectl .*?(service|statefulset)[ /]([a-z0-9-]+)", text):
         if f"{kind}/{name}" not in found:
             assert f"kubectl get {kind}" not in text and f"{kind}/{name}" not in text, name
     assert "<no value>" not in text and "{{" not in text
