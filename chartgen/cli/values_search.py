@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
-from chartgen import project
+from chartgen import project, schema
 from chartgen.cli.output import Output
 from chartgen.compiler.baseline import baseline_file
 from chartgen.discovery import classify
@@ -181,7 +181,8 @@ def _classify_file(
         return FileClassification("ours")
     if include_probable and ownership.verdict != "none" and not error_code and classify.find_outer_key(data):
         return FileClassification("ours")
-    if include_probable and ownership.verdict == "other":
+    has_known_section = not schema.load_defaults().keys().isdisjoint(data)
+    if include_probable and ownership.verdict == "other" and has_known_section:
         # one unknown key beside known ones may be a mistake in values for Consul
         is_near_miss = classify.classify_file(file, data, root, text=text, chosen=True).verdict != "other"
         if is_near_miss and not classify.has_other_chart_nearby(file, root):

@@ -92,7 +92,7 @@ def classify_file(
         subchart_keys = tuple(key for key in chart.dependencies if _is_consul_subchart(data.get(key)))
         other_owner = FileClassification("other", "a parent chart's values with no Consul section")
         return FileClassification("ours", subchart_keys=subchart_keys) if subchart_keys else other_owner
-    if is_chart_defaults_file(file):
+    if chart.has_templates and is_chart_defaults_file(file):
         return FileClassification("other", "a chart's default values, which its templates need")
     if listed or any(marker in text for marker in _CONSUL_MARKERS):
         return FileClassification("ours")
@@ -207,17 +207,15 @@ def _infer_chart_name(file: Path, top: Path) -> str:
         # by Helm convention, values-staging.yaml is merged over the values.yaml beside it
         base = file.parent / "values.yaml"
         return "consul" if classify_file(base, _read_yaml_or_empty(base), top) == FileClassification("ours") else name
-    path = file.resolve()
-    directories = (
-        path.parent.relative_to(top.resolve()).parts if path.is_relative_to(top.resolve()) else path.parts[:-1]
-    )
+    path, top = file.resolve(), top.resolve()
+    directories = path.parts[len(top.parts) : -1] if path.is_relative_to(top) else path.parts[:-1]
     if name.startswith("values") and directories and "consul" in directories[-1].lower():
         # consul/values-dc2.yaml: the rest of the name is that of a cluster
         return "consul"
     for part in (name, *reversed(directories)):
         if set(re.split(r"[^a-z]+", part.lower())) - {*_OTHER_CHARTS["neutral_words"]} - {""}:
             return part.lower()
-    return next((chart for chart in ("consul", *_SIMILAR_CHARTS) if chart in top.resolve().name.lower()), "")
+    return next((chart for chart in ("consul", *_SIMILAR_CHARTS) if chart in top.name.lower()), "")
 
 
 def _is_consul_subchart(values: Any, key_name: str = "consul") -> bool:
@@ -247,7 +245,7 @@ class LocalChart(NamedTuple):
     @classmethod
     def find_for_file(cls, file: Path) -> "LocalChart":
         """Return the chart in a file's directory, following symlinks."""
-        directory = file.resolve().parent
+        directory = (file.resolve() if file.is_symlink() else file).parent
         if not (directory / "Chart.yaml").is_file():
             return cls()
         # before Helm 3, the dependencies had a file of their own

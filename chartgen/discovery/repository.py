@@ -115,7 +115,7 @@ def get_directory(name: str) -> str:
 
 def _read_text(name: str) -> str | None:
     try:
-        # not through `files.read_input`, which allocates the size limit for each file and treats `-` as a pipe
+        # not through `files.read_input`, which treats a file named `-` as standard input
         path = Path(name)
         if path.stat().st_size > files.MAX_BYTES:
             return None

@@ -1,6 +1,7 @@
 """Read and decode the files, pipes and standard input given on the command line."""
 
 import codecs
+import io
 import os
 import re
 import shlex
@@ -130,7 +131,9 @@ def _read_limited(path: str) -> bytes:
         # sys.stdin is None if the shell closed it
         return sys.stdin.buffer.read(MAX_BYTES + 1) if sys.stdin is not None else b""
     with Path(path).open("rb") as file:
-        return file.read(MAX_BYTES + 1)
+        # asking for the limit at once would allocate that much for each small file of a search
+        start = file.read(io.DEFAULT_BUFFER_SIZE)
+        return start + file.read(MAX_BYTES + 1 - len(start)) if len(start) == io.DEFAULT_BUFFER_SIZE else start
 
 
 def _suggest_missing_file_fix(path: str) -> str:
