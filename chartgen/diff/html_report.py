@@ -38,7 +38,7 @@ def render_report(new: ReleaseState, difference: UpgradeDiff | None = None, old:
     )
     datacenter = str(tree.get_value(new.values, ("global", "datacenter")) or "") if new.values else ""
     title = f"Consul: {new.name}" if old is None else f"Consul: {old.name} → {new.name}"
-    subtitle = f"Consul  {consul_versions.get_current_version().version} on Kubernetes" + (
+    subtitle = f"Consul {consul_versions.get_current_version().version} on Kubernetes" + (
         f", datacenter {datacenter}" if datacenter else ""
     )
     report = _load_template().render(

@@ -328,10 +328,11 @@ def _explain_error(text: str, remote: str, plain_http: bool, pushing: bool) -> t
     host = remote.removeprefix(SCHEME).partition("/")[0]
     login = f"`helm registry login {host}` or `docker login {host}`"
     if any(fragment in text for fragment in _AUTH_ERRORS):
-        # reading worked before, so only the permission to push is missing
+        # a push follows a successful read, so the login is valid and only a permission is missing
         if pushing or "status code 403" in text:
-            message = f"{host} denied push access to {remote}"
-            return "registry-denied", message, f"log in with an account that has push access: {login}"
+            access = "push access" if pushing else "access"
+            message = f"{host} denied {access} to {remote}"
+            return "registry-denied", message, f"log in with an account that has {access}: {login}"
         lacks_credentials = any(fragment in text for fragment in _NO_CREDENTIALS_ERRORS)
         message = f"{host} requires a login" if lacks_credentials else f"{host} rejected the stored credentials"
         return "registry-login", message, f"run {login}"

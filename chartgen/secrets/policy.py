@@ -21,6 +21,8 @@ SUSPECT = (
     r"|(?:api|app|access|account|auth|ca|client|gossip|hmac|master|private|shared|signing)[-_ .]?key"
     r"|auth\b|_key|_dsn\b|_pw\b|cookie|://[^/ ]*@|[a-z0-9+/]{22}=|hv[bsr][.]|eyJ|MV4UU43B|LS0tLS1CRUdJTi"
 )
+# The same pattern for lowercase text. Python's engine skips ahead only if every alternative begins with a literal.
+_FAST_SUSPECT = SUSPECT.removeprefix("(?i)").lower().replace("[a-z0-9+/]{22}=", "=(?<=[a-z0-9+/]{22}=)")
 
 # The end of a secret's name, written as lowercase words with underscores.
 _SECRET_NAME = (
@@ -94,7 +96,7 @@ def is_publishable(keys: Sequence[str | int], value: str) -> bool:
 
 def might_be_secret(text: str) -> bool:
     """Return whether text may contain a secret. This is a fast prefilter with false positives."""
-    return re.search(SUSPECT, re.sub(REFERENCE_KEYS, "", text)) is not None
+    return re.search(_FAST_SUSPECT, re.sub(REFERENCE_KEYS, "", text).lower()) is not None
 
 
 def is_secret(keys: Sequence[str], value: str) -> bool:

@@ -18,10 +18,10 @@ _ASSIGNMENT = r"""(?mx)
     (?: [ \t]*+ (?P<separator> = | :(?=[\s"'\\{\[]|$) | (?=\{) ) | (?P<typo> : | [ \t]++ ) ) [ \t]*+
 """
 _QUOTED = r"""(?m)(?P<quote>\\{0,3}["'])(?P<value>(?:''|\\.|.)*?)(?:(?P=quote)(?!['\w])|$)"""
-# An unquoted value ends at a comment or at the next entry; in a shell word it also ends at a space or quote.
+# An unquoted value ends at a comment or at the next entry; in a shell word it also ends at a space.
 _NEXT_ENTRY = r""",[ \t]*["']?[\w.\[\]\\/-]++["']?[:=]|[ \t]?[}\]]++(?:[,\s"']|$)|\r|$"""
 _YAML_VALUE = rf"(?m)(?P<value>.*?)(?=[ \t]#|{_NEXT_ENTRY})"
-_SHELL_VALUE = rf"""(?m)(?P<value>.*?)(?=\s|\\{0, 3}["']|{_NEXT_ENTRY})"""
+_SHELL_VALUE = rf"""(?m)(?P<value>.*?)(?=\s|{_NEXT_ENTRY})"""
 _BLOCK_HEADER = r"(?m)(?:[&!]\S+[ \t]*)?(?P<style>[|>][-+\d]*)?[ \t]*(?:#.*)?\r?$"
 # Keys that matter for what is nested in them, although they do not name a secret.
 _CONTAINER_KEYS = ("data", "json")
