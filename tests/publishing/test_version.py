@@ -52,7 +52,7 @@ def test_chart_lists_its_changes(tmp_path: Path) -> None:
     assert ("changed", "Deployment/RELEASE-consul-connect-injector: spec.replicas from 1 to 5") in [
         (kind, text.partition(",")[0]) for kind, text in made.changes
     ]
-    entry = index.read_index(tmp_path).find_entry("consul", "0.2.0")
+    entry = index.read_index(tmp_path).find_entry("consul", made.version)
     assert entry is not None and entry["annotations"]["artifacthub.io/changes"].startswith("- kind: ")
 
 
