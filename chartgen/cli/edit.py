@@ -227,7 +227,8 @@ def suggest_fix(findings: Sequence[Finding], snapshots: Sequence[Snapshot] = ())
         with suppress(Rejected):
             _, fixed, _ = _edit_text(fixes.read_values_text(file), file, edit, lambda _: None, alone=True)
             corrected += [file for finding in fixed if (file, finding.code, finding.path) in fixable]
-    return f"{format_file_command('fix', corrected)} fixes {len(corrected)} of them" if corrected else ""
+    command = format_file_command("fix", corrected)
+    return f"To fix {len(corrected)} of them, run:\n  {command}" if corrected else ""
 
 
 def _read_build_file(output: Output) -> BuildFile:

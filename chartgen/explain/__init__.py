@@ -265,7 +265,7 @@ def list_affected_objects(key_schema: KeySchema, checked: CheckResult) -> tuple[
     """Return the (object, file) pairs that the key affects with these values, and a reason if there are none."""
     if has_errors(checked.findings):
         files = [source.name for source in checked.merged.sources]
-        return [], f"unknown because the values have errors; run {format_file_command('check', files)}"
+        return [], f"unknown because the values have errors; run `{format_file_command('check', files)}`"
     if objects := affected_objects.find_affected_objects(key_schema.path, checked.merged.effective):
         return objects, ""
     toggles = [(*ancestor, "enabled") for ancestor in tree.iter_ancestors(key_schema.path[:-1])]

@@ -123,7 +123,7 @@ def format_file_command(command: str, sources: Iterable[str]) -> str:
     """Format a `chartgen` command for the sources that are files, skipping flags and standard input."""
     # other sources look like "--set a=b" or "<stdin>"
     files = [name for name in dict.fromkeys(sources) if not name.startswith(("--", "<"))]
-    return f"`chartgen {' '.join([command, *map(shlex.quote, files)])}`"
+    return " ".join(["chartgen", command, *map(shlex.quote, files)])
 
 
 def _make_edit_hint(edit: Edit) -> Hint:

@@ -1,5 +1,6 @@
 """Format findings for a terminal: each with its underlined source line, and a count at the end."""
 
+import re
 import unicodedata
 from collections.abc import Sequence
 
@@ -11,6 +12,7 @@ from chartgen.values.user_text import replace_nonprintable
 
 # ANSI codes
 _COLORS = {"error": "31;1", "warning": "33;1", "note": "36;1"}
+_HINT_WITH_COMMAND = r"(?P<sentence>.*(?:\brun|\bwith|:)) `(?P<command>[a-z][\w-]* [^`]+)`"
 
 
 def format_findings(findings: Sequence[Finding], *, use_color: bool = False, width: int = 120) -> str:
@@ -33,12 +35,21 @@ def _format_finding(finding: Finding, width: int, paint: Paint) -> list[str]:
         if span.text:
             lines.extend(_format_excerpt(collapse_masks(span), gutter, width, color, paint))
     for label, detail in (*list_details(finding), *list_affected_charts(finding)):
-        lines.append(f"{margin} {paint('= ' + label, '36')}: {replace_nonprintable(detail)}")
+        sentence, command = _split_command(detail) if label == "hint" else (detail, "")
+        lines.append(f"{margin} {paint('= ' + label, '36')}: {replace_nonprintable(sentence)}")
+        if command:
+            lines.append(f"{margin}     {replace_nonprintable(command)}")
     for location, hint in list_part_hints(finding):
         lines.append(f"{margin} {paint('=', '36')} {replace_nonprintable(location)}: {replace_nonprintable(hint)}")
     if not finding.spans and finding.path:
         lines.append(f"{margin} {paint('= at', '36')}: {replace_nonprintable(format_path(finding.path))}")
     return lines
+
+
+def _split_command(hint: str) -> tuple[str, str]:
+    """Split off the command at the end of a hint, so that it can be printed on its own line, ready to paste."""
+    match = re.fullmatch(_HINT_WITH_COMMAND, hint)
+    return (f"{match['sentence'].removesuffix(':')}:", match["command"]) if match else (hint, "")
 
 
 def _format_excerpt(span: Span, gutter: int, width: int, color: str, paint: Paint) -> list[str]:

@@ -425,7 +425,10 @@ def _build_summary(effect: RemovalEffect, group: Sequence[Finding], sources: Seq
     lines = {line for finding in group for line in values.find_source_lines(finding.path, sources)}
     purpose, command = _SUMMARY_COMMANDS[effect]
     files = [span.source for finding in group for span in finding.spans]
-    found, hint = f"{len(lines)} line{'s' * (len(lines) != 1)}", f"{purpose} run {format_file_command(command, files)}"
+    found, hint = (
+        f"{len(lines)} line{'s' * (len(lines) != 1)}",
+        f"{purpose} run `{format_file_command(command, files)}`",
+    )
     if effect != "none":
         hint = f"keep these keys while you deploy a chart version that reads them; {hint}"
     if effect != "some":

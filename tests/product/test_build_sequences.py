@@ -124,7 +124,7 @@ def test_state_without_a_file_gives_a_warning(tmp_path):
 def test_stale_chart_is_built_with_the_command_in_its_hint(tmp_path):
     (tmp_path / "values.yaml").write_text(STAGING)
     check = ("build", "-f", "values.yaml", "--set", "server.logLevel=debug", "-o", "out", "--check")
-    (typed,) = re.findall("run `chartgen (.*)`", run_chartgen(*check, cwd=tmp_path).stderr)
+    (typed,) = re.findall(r"run:\n +chartgen (.*)", run_chartgen(*check, cwd=tmp_path).stderr)
     assert run_chartgen(*typed.split(), cwd=tmp_path).returncode == 0
     assert run_chartgen(*check, cwd=tmp_path).returncode == 0
 

@@ -26,7 +26,7 @@ CASES = TESTS / "cases"
 PRINT_VALUES = ("age", "ansible-vault", "curl", "sops")
 PROGRAMS = "|".join(("chartgen", "helm", "kubectl", "yq", *PRINT_VALUES))
 # commands between backticks, or alone on an indented line, perhaps with a comment
-PRINTED = re.compile(rf"`((?:{PROGRAMS}) [^`]+)`|^ {{2,}}((?:chartgen|helm) .*?)(?: {{3,}}#.*)?$", re.MULTILINE)
+PRINTED = re.compile(rf"`((?:{PROGRAMS}) [^`]+)`|^ {{2,}}((?:chartgen|helm|yq|sops) .*?)(?: {{3,}}#.*)?$", re.MULTILINE)
 # only a name, such as `chartgen check`
 NAME = re.compile(r"\w+ [a-z]+")
 MEANT = {"FILE": "mine.yaml", "KEY": "key.txt"}

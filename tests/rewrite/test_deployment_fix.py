@@ -110,7 +110,7 @@ def test_only_the_given_files_are_edited(tmp_path):
 
 def test_check_counts_the_fixes_of_deployments(tmp_path):
     write_repository(tmp_path, TYPOS["set block"])
-    assert "`chartgen fix main.tf` fixes 1 of them" in run_chartgen("check", ".", cwd=tmp_path).stderr
+    assert "To fix 1 of them, run:\n  chartgen fix main.tf\n" in run_chartgen("check", ".", cwd=tmp_path).stderr
 
 
 @pytest.mark.parametrize("command", ["fix", "tidy", "migrate"])
