@@ -52,7 +52,8 @@ _STEPS: dict[Tool, _ToolSteps] = {
     "argocd": _ToolSteps(
         "argocd app manifests APPLICATION",
         "disable automated sync until you have reviewed Argo CD's diff, and replace the chart's source with",
-        f"repoURL: {_REGISTRY}\nchart: {CHART_NAME}\ntargetRevision: {_FIRST_VERSION}\nhelm:\n  releaseName: {{release}}\n",
+        f"repoURL: {_REGISTRY}\nchart: {CHART_NAME}\ntargetRevision: {_FIRST_VERSION}\n"
+        "helm:\n  releaseName: {release}\n",
         "  valuesObject",
         needs_registry=True,
     ),
@@ -105,7 +106,7 @@ def format_instructions(plan: AdoptionPlan, values_file: Path) -> str:
         "Set at install time, so keep passing these values. Pods that use them may restart once": [
             *map(_describe_value, plan.install_time)
         ],
-        f"Not carried over. Add these values to {values_file} before you build, and keep secrets in Kubernetes Secrets": [
+        f"Not carried over. Add these values to {values_file} before you build; put secrets in Kubernetes Secrets": [
             *map(_describe_value, plan.missing)
         ],
         "Differences from the running chart": plan.notes,
@@ -136,7 +137,7 @@ def _list_steps(plan: AdoptionPlan, values_file: Path) -> Iterator[str]:
         f"{steps.export.format_map(fields)} > running.yaml",
         f"chartgen build -f {shlex.quote(values_file.name)} --baseline running.yaml {target}{late}",
     ]
-    yield f"Build the chart from the running release, so that unchanged pods do not restart:\n{_indent_lines(commands, 5)}"
+    yield f"Build the chart with a baseline, so that unchanged pods do not restart:\n{_indent_lines(commands, 5)}"
     assignments = "".join(f",{format_path(value.path)}=VALUE" for value in plan.install_time)
     preview = f"chartgen diff running.yaml {shlex.quote(_ARCHIVE + assignments)} {target}"
     yield (

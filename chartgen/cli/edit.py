@@ -26,6 +26,7 @@ from chartgen.compiler import pipeline
 from chartgen.compiler.options import Options
 from chartgen.discovery import classify, parent_values
 from chartgen.discovery.snapshot import Snapshot
+from chartgen.discovery.walk import is_project_directory
 from chartgen.findings import Finding, Rejected, Span, flatten_findings, has_errors
 from chartgen.findings.hints import format_file_command
 from chartgen.project import BuildFile
@@ -254,7 +255,8 @@ def _fix_in_context(
 def _find_deployments(files: Sequence[str]) -> DeploymentSearch:
     if "-" in files and len(files) > 1:
         raise click.UsageError("- (standard input) cannot be combined with other files.")
-    return find_deployments([file for file in files if file != "-" and not is_pipe(file)])
+    paths = [Path(file) for file in files if file != "-" and not is_pipe(file)]
+    return find_deployments([str(path) for path in paths if path.is_dir() or is_project_directory(path.parent)])
 
 
 def _find_files(
@@ -267,8 +269,11 @@ def _find_files(
     edits_deployments: bool = False,
 ) -> Sequence[str]:
     """Return the plain values files to edit, replacing each directory with those in it."""
+    # the deployments' declarations and templates are edited separately, so they are not reported as skipped
+    separate = [file for file in files if edits_deployments and Path(file).resolve() in search.own_files]
+    others = [file for file in files if file not in separate or not edit_deployments.explain_not_plain(file, search)]
     candidates = values_search.find_values_files(
-        files, output, for_writing=True, skip_others=skip_others, known=search.classifications
+        others, output, for_writing=True, skip_others=skip_others, known=search.classifications
     )
     paths = []
     for path in candidates.files:

@@ -27,6 +27,11 @@ def find_git_root(directory: Path) -> Path | None:
     return next((ancestor for ancestor in (start, *start.parents) if (ancestor / ".git").exists()), None)
 
 
+def is_project_directory(directory: Path) -> bool:
+    """Return whether a directory's repository may be searched unasked, unlike a home directory or one above it."""
+    return not Path.home().is_relative_to(find_git_root(directory) or directory.resolve())
+
+
 def walk_files(directory: Path, *, skip_unreadable: bool = False) -> Iterator[Path]:
     """Yield the files under a directory, sorted by name, without following symlinks to directories.
 

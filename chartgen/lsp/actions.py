@@ -39,7 +39,9 @@ def list_code_actions(
             if any(_is_in_range(analysis, span, selection) for span in spans):
                 actions += _make_fix_actions(analysis, finding)
                 actions += _make_ignore_action(analysis, finding, analyze)
-    if _is_requested(FIX_ALL, only) and (edit := make_fix_all_edit(analysis, analyze)) is not None:
+    # clients ask on every cursor move, and fixing a whole deployment is too slow for that
+    is_wanted = bool(only or actions) or analysis.deployments is None
+    if is_wanted and _is_requested(FIX_ALL, only) and (edit := make_fix_all_edit(analysis, analyze)) is not None:
         actions.append(lsp.CodeAction("Apply all safe fixes", kind=FIX_ALL, edit=edit))
     return actions
 

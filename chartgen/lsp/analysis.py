@@ -160,9 +160,9 @@ class DocumentAnalysis:
     """A document's values and findings.
 
     `checked` is None if the document was not checked as a values file. `values` falls back to the last readable state
-    where the text is currently unreadable. `consul` is the targeted Consul version. `is_consul_values` is false for a
-    file that is unrelated to this chart. `release` is what a fix is assessed against. If the findings are those of
-    `deployments`, fixes are assessed against those instead, with `options`.
+    where the text is currently unreadable. `consul` is the targeted Consul version. `is_consul_values` is false for
+    anything but a values file of this chart. A fix is assessed against `release`, or against `deployments` with
+    `options` if the findings are theirs.
     """
 
     project: ProjectContext

@@ -11,7 +11,7 @@ from chartgen.discovery.declarations import can_declare_deployment
 from chartgen.discovery.deployment import Deployment
 from chartgen.discovery.repository import Repository
 from chartgen.discovery.snapshot import Snapshot, take_snapshot
-from chartgen.discovery.walk import find_git_root
+from chartgen.discovery.walk import find_git_root, is_project_directory
 from chartgen.findings import Finding
 from chartgen.rewrite.span_edits import is_whole_file
 from chartgen.values.source import Source
@@ -100,8 +100,7 @@ class DeploymentIndex:
         git_root = find_git_root(file.parent)
         if git_root is not None and (root is None or git_root.is_relative_to(root.resolve())):
             root = next((parent for parent in file.parents if parent.resolve() == git_root), root)
-        # searching a home directory would block the server
-        if root is None or Path.home().is_relative_to(git_root or root):
+        if root is None or not is_project_directory(root):
             return None
         if root not in self._repositories:
             self._repositories[root] = take_snapshot(Repository(root))

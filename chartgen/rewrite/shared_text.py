@@ -72,7 +72,10 @@ def _explain_terraform_use(repository: Repository, fix: Fix, span: Span) -> str:
         if (definition := _find_definition(repository, name, number)) is None:
             return ""
         directory, reference = definition
-        uses = _search_module(repository, directory, rf"(?<![\w.]){re.escape(reference)}(?![\w-])")
+        # a reference to another attribute of the same object, such as `var.consul.version`, does not read the text
+        words = re.findall(r"[\w-]+", " ".join(_list_parent_lines(_read_lines(repository, name)[:number])))
+        attribute = rf"\.(?:{'|'.join(words)})(?![\w-])"
+        uses = _search_module(repository, directory, rf"(?<![\w.]){re.escape(reference)}(?:{attribute}|(?![\w.-]))")
         if len(uses) != 1:
             return f"it is part of {reference}, which may be used elsewhere"
         declaration = rf"(?<![\w-]){re.escape(str(fix.path[-1]))}\s*=\s*{_TYPE}"

@@ -23,6 +23,12 @@ TYPOS = {
     "set block": {"main.tf": format_helm_release(SET_TYPO)},
     "crlf and bom": {"main.tf": "\ufeff" + format_helm_release(SET_TYPO).replace("\n", "\r\n")},
     "module call": {"main.tf": MODULE_CALL, "consul/main.tf": MODULE},
+    "object variable": {
+        "main.tf": MODULE_CALL.replace("{ global", '{\n    dc = "eu"\n    values = { global').replace(
+            "} }", "} }\n  }"
+        ),
+        "consul/main.tf": MODULE.replace("var.extra", "var.extra.values") + 'output "dc" { value = var.extra.dc }\n',
+    },
     "local": {"main.tf": LOCAL + format_helm_release("values = [yamlencode(local.common)]")},
     "template": {
         "main.tf": format_helm_release('values = [templatefile("values.yaml", { name = "eu" })]'),

@@ -47,5 +47,6 @@ def format_flux_release(spec: str) -> str:
         "apiVersion: source.toolkit.fluxcd.io/v1\nkind: HelmRepository\nmetadata: {name: hashicorp, namespace: mesh}\n"
         f"spec: {{url: '{HASHICORP}'}}\n---\napiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\n"
         "metadata: {name: consul, namespace: mesh}\nspec:\n  chart:\n    spec:\n      chart: consul\n"
-        f"      version: 2.1.1\n      sourceRef: {{kind: HelmRepository, name: hashicorp}}\n{indent(dedent(spec), '  ')}\n"
+        f"      version: 2.1.1\n      sourceRef: {{kind: HelmRepository, name: hashicorp}}\n"
+        f"{indent(dedent(spec), '  ')}\n"
     )
