@@ -7,7 +7,7 @@ __version__ = "0.3.0"
 FORMAT = 1
 
 
-def check_format(number: object, file: str, span: Span | None = None) -> None:
+def require_supported_format(number: object, file: str, span: Span | None = None) -> None:
     """Raise `Rejected` if a stored file's format number is newer than this version supports.
 
     A file without a number has format 1.

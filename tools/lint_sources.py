@@ -99,7 +99,7 @@ def lint_components() -> Iterator[str]:
 
 def lint_rules() -> Iterator[str]:
     """Report rules without a docstring or a test case."""
-    for code, (_, rule) in rules.rules_by_code().items():
+    for code, (_, rule) in rules.index_rules().items():
         if not rule.__doc__:
             file = f"{rule.__module__.replace('.', '/')}.py"
             yield f"{file}: {rule.__name__} needs a docstring that explains the rule to users"

@@ -29,7 +29,7 @@ def render_rule_page(code: str) -> str:
 
     Raise `KeyError` for an unknown rule, and `ValueError` if its test case does not violate the rule.
     """
-    weight, rule = rules.rules_by_code()[code]
+    weight, rule = rules.index_rules()[code]
     reason = " ".join((rule.__doc__ or "").split())
     text = f"# {code}\n\n{reason}\n\n{_SEVERITY_DESCRIPTIONS[weight]}\n"
     case = CASES / code
@@ -71,7 +71,7 @@ def _report_single_rule(code: str, file: Path) -> str:
 def collect_rule_reads() -> dict[str, list[str]]:
     """Return the values that each rule reads when it runs on its test case."""
     paths_by_rule = {}
-    for code in rules.rules_by_code():
+    for code in rules.index_rules():
         loaded = pipeline.load_values(CASES / code / "values.yaml")
         checked = pipeline.check(loaded, Options(strict=False))
         run = partial(rules.run_rule, code, checked.view, checked.facts, loaded.sources)
@@ -82,7 +82,7 @@ def collect_rule_reads() -> dict[str, list[str]]:
 def render_rule_index() -> str:
     """Return the index of all rules as Markdown."""
     rows = []
-    for code, (weight, rule) in sorted(rules.rules_by_code().items()):
+    for code, (weight, rule) in sorted(rules.index_rules().items()):
         rows.append(f"| [{code}]({code}.md) | {weight} | {' '.join((rule.__doc__ or '').split())} |")
     legend = "\n".join(f"- *{weight}*: {text}" for weight, text in _SEVERITY_DESCRIPTIONS.items())
     return f"# Rules\n\n{legend}\n\n| Rule | Weight | Description |\n|---|---|---|\n" + "\n".join(rows) + "\n"
@@ -90,7 +90,7 @@ def render_rule_index() -> str:
 
 def generate_files() -> dict[str, str]:
     """Return the content of each generated file, by its path relative to the project root."""
-    pages = {f"docs/reference/rules/{code}.md": render_rule_page(code) for code in rules.rules_by_code()}
+    pages = {f"docs/reference/rules/{code}.md": render_rule_page(code) for code in rules.index_rules()}
     return {
         "docs/reference/rules/README.md": render_rule_index(),
         "schema/rule_reads.json": json.dumps(collect_rule_reads(), indent=1) + "\n",

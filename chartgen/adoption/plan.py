@@ -10,7 +10,7 @@ from chartgen.compiler.deployments import check_deployment
 from chartgen.compiler.options import Options
 from chartgen.discovery.deployment import Deployment, Layer, Unknown
 from chartgen.findings import Finding, KeyPath, Rejected, flatten_findings, format_path
-from chartgen.rewrite.changed_defaults import find_chart_key
+from chartgen.rewrite.changed_defaults import get_chart_key
 from chartgen.rewrite.deployment_values import merge_known
 from chartgen.schema import consul_versions
 from chartgen.secrets.search import find_secrets
@@ -95,7 +95,7 @@ def _remove_withheld(user: Any, withheld: Sequence[Unknown]) -> Any:
 
 def _find_install_time_key(path: KeyPath) -> str | None:
     """Return the `late` key that covers a path, such as `server.resources` for `server.resources.limits.cpu`."""
-    key = find_chart_key(path)
+    key = get_chart_key(path)
     return format_path(key) if key in list_value_paths() and can_be_install_time(format_path(key)) else None
 
 

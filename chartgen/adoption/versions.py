@@ -64,7 +64,7 @@ def compare_defaults(user: Mapping[str, Any], pin: ChartPin | None, unknown: Col
         keys = "".join(f", and so may {note.found}" for note in changed_defaults.summarize_unset_defaults(user))
         return DefaultChanges({}, (f"The default images may differ{keys}. To keep them, {_FIND_VERSION}.",))
     kept, notes = dict[KeyPath, Any](), [*_describe_ignored_keys(user, pin)]
-    for finding in changed_defaults.find_default_changes([source.read_mapping(user)], user, pin.version):
+    for finding in changed_defaults.report_default_changes([source.read_mapping(user)], user, pin.version):
         if any(path and paths_overlap(path, finding.path) for path in unknown):
             continue
         if isinstance(finding.hint, Hint) and finding.hint.alternatives:
@@ -111,7 +111,7 @@ def _list_errors(user: Mapping[str, Any]) -> set[str]:
 
 
 def _describe_ignored_keys(user: Mapping[str, Any], pin: ChartPin) -> Iterator[str]:
-    for key in dict.fromkeys(map(changed_defaults.find_chart_key, tree.collect_leaves(user))):
-        is_recorded = chart_versions.list_versions_with(key) or chart_versions.is_chartgen_only(key)
+    for key in dict.fromkeys(map(changed_defaults.get_chart_key, tree.collect_leaves(user))):
+        is_recorded = chart_versions.list_versions_with_key(key) or chart_versions.is_chartgen_only(key)
         if key in schema.index_defaults() and is_recorded and not pin.reads(key):
             yield f"{format_path(key)} will take effect; chart {pin.name} ignores it."

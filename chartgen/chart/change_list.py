@@ -7,7 +7,7 @@ from typing import Any
 from chartgen.chart import metadata
 from chartgen.findings import Rejected
 from chartgen.render.yaml_writer import format_block_yaml
-from chartgen.secrets.policy import might_be_secret
+from chartgen.secrets.policy import can_contain_secret
 from chartgen.secrets.search import find_secrets
 
 # One field of a description such as `StatefulSet/server: spec.replicas from 3 to 5, spec.x and 2 more`.
@@ -23,7 +23,7 @@ def redact_entry(entry: Mapping[str, Any]) -> Mapping[str, Any]:
     if not isinstance(annotations, Mapping) or metadata.COMPILER not in annotations:
         return entry
     text = str(annotations.get(metadata.CHANGES, ""))
-    if " from " not in text or not might_be_secret(text):
+    if " from " not in text or not can_contain_secret(text):
         return entry
     try:
         changes = metadata.parse_changes(annotations)

@@ -35,7 +35,7 @@ class Image(NamedTuple):
         return list(dict.fromkeys(use.object for use in self.uses))
 
     @property
-    def floating(self) -> bool:
+    def is_floating(self) -> bool:
         return self.reference is not None and self.reference.is_floating
 
 

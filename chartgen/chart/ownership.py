@@ -29,7 +29,7 @@ _MAX_LISTED = 5
 _CHOOSE_ANOTHER = "or choose another output directory or chart name"
 
 
-def check_directory(directory: Path, inputs: Iterable[str] = (), archives: Iterable[Path] = ()) -> None:
+def require_replaceable_directory(directory: Path, inputs: Iterable[str] = (), archives: Iterable[Path] = ()) -> None:
     """Raise FileExistsError unless `directory` is missing, is empty, or holds only an unedited compiled chart.
 
     `inputs` are the files that the build read. `archives` may include the archive of the chart in the directory.
@@ -57,7 +57,7 @@ def check_directory(directory: Path, inputs: Iterable[str] = (), archives: Itera
         )
 
 
-def check_archive(archive: Path) -> None:
+def require_replaceable_archive(archive: Path) -> None:
     """Raise FileExistsError unless `archive` is missing, is empty, or is a chart that chartgen wrote."""
     if not archive.exists() or not archive.stat().st_size:
         return

@@ -46,7 +46,7 @@ def write_directory(files: Mapping[str, str], directory: str | os.PathLike[str],
     with atomic.lock_directory(target.parent), atomic.use_staging_directory(target.parent) as staging:
         staging.mkdir(mode=0o700)
         atomic.write_files(files, staging / _DIRECTORY)
-        ownership.check_directory(target, inputs)
+        ownership.require_replaceable_directory(target, inputs)
         with atomic.block_signals(), atomic.replace_with_rollback(target, staging / _DIRECTORY, staging / "old"):
             pass
     return target
@@ -159,7 +159,7 @@ def _move_chart(
         if archive.is_dir():
             raise FileExistsError(errno.EISDIR, "is a directory, so the archive cannot be written there", str(archive))
         if entry is None:
-            ownership.check_archive(archive)
+            ownership.require_replaceable_archive(archive)
         with ExitStack() as chart_rollback:
             if (chart.staging / _DIRECTORY).exists():
                 _require_replaceable_destination(folder, root, chart.inputs)
@@ -220,19 +220,21 @@ def _require_replaceable_destination(directory: Path, root: Path, inputs: Sequen
     """Raise FileExistsError if writing `directory` would destroy or alter anything but a compiled chart."""
     if directory.parent != root:
         if (directory.parent / "Chart.yaml").is_file():
-            ownership.check_directory(directory.parent)
+            ownership.require_replaceable_directory(directory.parent)
             problem = (
                 "is a chart that was built with --folder name. Pass that option again, or delete the directory "
                 "(its archive is kept)"
             )
             raise FileExistsError(errno.ENOTEMPTY, problem, str(directory.parent))
-        ownership.check_directory(directory, inputs, [root / f"{directory.parent.name}-{directory.name}.tgz"])
+        ownership.require_replaceable_directory(
+            directory, inputs, [root / f"{directory.parent.name}-{directory.name}.tgz"]
+        )
         return
     versions = [*directory.iterdir()] if directory.is_dir() and not directory.is_symlink() else []
     archives = [root / f"{directory.name}-{version.name}.tgz" for version in versions]
     if versions and all(archive.is_file() for archive in archives):
         # the switch to --folder name removes the directories of earlier versions; their archives stay
         for version, archive in zip(versions, archives, strict=True):
-            ownership.check_directory(version, inputs, [archive])
+            ownership.require_replaceable_directory(version, inputs, [archive])
     else:
-        ownership.check_directory(directory, inputs, root.glob(f"{directory.name}-*.tgz"))
+        ownership.require_replaceable_directory(directory, inputs, root.glob(f"{directory.name}-*.tgz"))

@@ -38,7 +38,7 @@ def resolve_charts(build_file: BuildFile, choice: ChartSelection, output: Output
 
     Raise BadParameter if a chart or revision does not exist.
     """
-    all_charts = list_charts(build_file)
+    all_charts = load_project_charts(build_file)
     selected = select_charts(all_charts, choice.charts)
     if choice.changed_since is not None:
         selected = _select_changed(selected, all_charts, choice.changed_since, output)
@@ -49,7 +49,7 @@ def resolve_charts(build_file: BuildFile, choice: ChartSelection, output: Output
     return selected._replace(builds=tuple(map(apply_flags, selected.builds)))
 
 
-def list_charts(build_file: BuildFile) -> ProjectCharts:
+def load_project_charts(build_file: BuildFile) -> ProjectCharts:
     """Return all charts of chartgen.yaml, with a warning if its patterns match no files."""
     charts = expand_charts(build_file)
     if charts.builds or has_errors(charts.findings) or not build_file.has_charts:
@@ -101,7 +101,7 @@ def open_revision(since: str) -> tuple["Revision", list[Finding]]:
     from chartgen.project.revision import Revision
 
     try:
-        base = git.find_base(since)
+        base = git.resolve_comparison_base(since)
         revision = Revision(base.commit)
     except git.GitError as error:
         raise click.BadParameter(str(error), param_hint="--changed-since") from None

@@ -130,7 +130,7 @@ def _check_deployments(
     # imported lazily: a plain values file is no deployment
     from chartgen.cli import check_deployments
 
-    return check_deployments.check_and_list(subjects.deployments, inputs, options, output)
+    return check_deployments.check_and_print_deployments(subjects.deployments, inputs, options, output)
 
 
 @contextmanager

@@ -22,7 +22,7 @@ class DeploymentsReport(NamedTuple):
     unknown_count: str
 
 
-def check_and_list(
+def check_and_print_deployments(
     deployments: Sequence[Deployment], inputs: ValuesArguments, options: Options, output: Output
 ) -> DeploymentsReport:
     """Check deployments, and print a line for each. Their values are merged over -f files and under --set flags."""
@@ -40,5 +40,5 @@ def check_and_list(
     return DeploymentsReport(
         merge_findings(results),
         [report.serialize_deployment(result.deployment, result.unknown) for result in results],
-        report.count_unknown([*{unknown for result in results for unknown in result.unknown}]),
+        report.format_unknown_count([*{unknown for result in results for unknown in result.unknown}]),
     )

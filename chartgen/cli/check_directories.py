@@ -14,7 +14,7 @@ from chartgen.compiler import selection
 from chartgen.findings import Finding, Rejected
 from chartgen.project import BuildFile
 from chartgen.project.file_source import normalize_path
-from chartgen.report.finding import get_report_location, is_file
+from chartgen.report.finding import get_report_location, is_file_span
 from chartgen.values.inputs import ValuesArguments
 
 
@@ -39,7 +39,7 @@ def check_discovered_projects(
         paths, output, skip_others=skip_others, include_probable=True, known=deployments.classifications
     )
     findings = [
-        *filter(selection.create_selector(read_build_file().selection, ()).should_report, search_result.skipped)
+        *filter(selection.create_selector(read_build_file().selection, ()).record_and_select, search_result.skipped)
     ]
     discovered = {Path(file).resolve() for file in search_result.files if file not in paths}
     # None selects every chart; a chartgen.yaml above the searched directories contributes only the charts that use a
@@ -92,7 +92,7 @@ def _relocate_finding(finding: Finding, directory: Path) -> Finding:
     if directory == Path():
         return finding
     spans = [
-        span._replace(source=normalize_path(str(directory / span.source))) if is_file(span) else span
+        span._replace(source=normalize_path(str(directory / span.source))) if is_file_span(span) else span
         for span in finding.spans or (get_report_location(finding),)
     ]
     return replace(

@@ -33,4 +33,4 @@ def complete_chart_names(prefix: str) -> list[str]:
 def complete_topics(prefix: str) -> list[str]:
     """Complete a key or finding code for `explain`."""
     paths = [format_path(path) for path in schema.index_defaults()]
-    return [name for name in (*paths, *rules.list_finding_kinds()) if name.startswith(prefix)]
+    return [name for name in (*paths, *rules.index_finding_kinds()) if name.startswith(prefix)]

@@ -171,7 +171,11 @@ def _validate_states(
 ) -> tuple[str, str]:
     """Return the OLD and NEW arguments, or FILE twice with --changed-since. Raise UsageError if they are invalid."""
     if has_revision and old is not None:
-        if new is not None or comparison.has_only_assignments(old) or any(map(is_pipe, comparison.list_files(old))):
+        if (
+            new is not None
+            or comparison.has_only_assignments(old)
+            or any(map(is_pipe, comparison.list_state_paths(old)))
+        ):
             raise click.UsageError("--changed-since takes one FILE in the repository, or none for all charts.")
         return old, old
     if old is None or new is None:
@@ -186,8 +190,8 @@ def _read_states(
     with cache_pipes():
         old_state, new_state = comparison.load_states(old, new, inputs, options, resolve_target(options.candidates))
         gaps = [
-            *gate.find_gaps(old_state, comparison.list_files(old)),
-            *gate.find_gaps(new_state, comparison.list_files(new)),
+            *gate.check_comparable(old_state, comparison.list_state_paths(old)),
+            *gate.check_comparable(new_state, comparison.list_state_paths(new)),
         ]
     return old_state, new_state, gaps
 
@@ -207,7 +211,7 @@ def _inspect_states(old: str, new: str, inputs: ValuesArguments, build_file: Bui
     """Yield the target candidates from both states and from chartgen.yaml."""
     yield from (*comparison.inspect_state(old), *comparison.inspect_state(new))
     finder = TargetFinder(build_file)
-    yield from finder.inspect_files(*([*inputs.files, *comparison.list_files(state)] for state in (new, old)))
+    yield from finder.inspect_files(*([*inputs.files, *comparison.list_state_paths(state)] for state in (new, old)))
 
 
 def _load_chart_states(builds: Sequence[Build], selection: Selection) -> tuple[ReleaseState, ReleaseState]:
@@ -277,7 +281,7 @@ def _print_difference(
 
 
 def _format_text(output: Output, objects: Sequence[str], result: UpgradeDiff, *, spelling: bool) -> str:
-    use_color, width = output.should_use_color(), output.get_width()
+    use_color, width = output.is_color_enabled(), output.get_width()
     return format_diff(
         result, details=output.verbose, objects=objects, spelling=spelling, use_color=use_color, width=width
     )

@@ -9,7 +9,7 @@ from itertools import zip_longest
 from typing import Any
 
 from chartgen import diff
-from chartgen.cli.build_file import apply_flags, list_charts, open_revision, select_charts
+from chartgen.cli.build_file import apply_flags, load_project_charts, open_revision, select_charts
 from chartgen.cli.chart_options import ChartSelection, is_project_run
 from chartgen.cli.exit_codes import FINDINGS, SUCCESS
 from chartgen.cli.output import Output
@@ -45,7 +45,7 @@ def compare_charts(
 ) -> int:
     """Compare the charts that a branch changes, print the result, and return the exit code."""
     revision, warnings = open_revision(since)
-    current = list_charts(build_file)
+    current = load_project_charts(build_file)
     changes = find_changes(current, revision)
     if not changes.removed:
         is_project_run(build_file, ValuesArguments(), ChartSelection(changed_since=since))
@@ -100,7 +100,9 @@ class _RevisionComparer:
 
     def _compare(self, build: Build, old: Build | None) -> ChartChange:
         try:
-            new_state = compile_state(self._revision_targets.prepare_new(build, old), self._files, self._selection)
+            new_state = compile_state(
+                self._revision_targets.prepare_new_build(build, old), self._files, self._selection
+            )
         except Rejected as rejected:
             self._failures.append(BuildResult(build, gate.select_errors(rejected.diagnostics)))
             return ChartChange(build.name, "wrong")
@@ -122,7 +124,7 @@ class _RevisionComparer:
         """Compile a chart from the revision's files. Raise `Rejected` if it fails even in lenient mode."""
         # flags apply to both sides, but --consul must not hide the Consul version that the old chart is known to have
         old = apply_flags(old)._replace(consul=old.consul, candidates=())
-        old = self._revision_targets.prepare_old(old, new)
+        old = self._revision_targets.prepare_old_build(old, new)
         flags = (candidate for candidate in new.candidates if candidate.origin is TargetOrigin.FLAG)
         old = old.with_candidates(*(TargetCandidate(TargetOrigin.DEFAULT, consul=flag.consul) for flag in flags))
         paths = [path for path in (old.digests, *old.patches, old.baseline) if path]

@@ -32,10 +32,10 @@ def read_states(
     revision, warnings = open_revision(since)
     target, label = resolve_target(options.candidates), groups.abbreviate_revision(since)
     new = diff.load_state(state, inputs, options, target, with_causes=True)
-    gaps = [*gate.find_gaps(new, diff.list_files(state))]
+    gaps = [*gate.check_comparable(new, diff.list_state_paths(state))]
 
     state, inputs, adjustments = _make_relative(state, inputs, adjustments)
-    state_files = diff.list_files(state)
+    state_files = diff.list_state_paths(state)
     old_paths = _find_old_paths(revision, _iter_input_paths(state_files, inputs, adjustments))
     if all(old_paths.get(path, "") is None for path in state_files):
         hint = "pass the old and the new state as two arguments"
@@ -53,7 +53,7 @@ def read_states(
             old = replace(old, name=_name_old_state(new.name, state_files, old_paths, has_base=bool(inputs.files)))
             # the files in the working tree hold the new values
             old = replace(diff.summarize_old_errors(old, is_strict=options.strict), input_options=None)
-            gaps += gate.find_gaps(old, state_files)
+            gaps += gate.check_comparable(old, state_files)
     except Rejected as rejected:
         raise Rejected(
             [gate.report_old_error(error, label) for error in gate.select_errors(rejected.diagnostics)]
@@ -109,7 +109,7 @@ def _make_relative(
     state: str, inputs: ValuesArguments, adjustments: TransformFlags
 ) -> tuple[str, ValuesArguments, TransformFlags]:
     """Make absolute paths relative, so that they resolve to the checked-out revision and not the working tree."""
-    paths = _iter_input_paths(diff.list_files(state), inputs, adjustments)
+    paths = _iter_input_paths(diff.list_state_paths(state), inputs, adjustments)
     absolute = [path for path in paths if Path(path).is_absolute() and not files.is_pipe(path)]
 
     def relativize_paths(text: str) -> str:

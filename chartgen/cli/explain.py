@@ -13,7 +13,7 @@ from chartgen.cli.output import Output, format_table
 from chartgen.compiler import pipeline
 from chartgen.compiler.selection import Selection
 from chartgen.findings.kinds import get_severity
-from chartgen.rules import list_finding_kinds, rules_by_code
+from chartgen.rules import index_finding_kinds, index_rules
 
 _MAX_WIDTH = 120
 
@@ -50,7 +50,7 @@ def explain(chart_input: ChartInput, output: Output, query: str, field: str) -> 
         else:
             width = min(output.get_width(), _MAX_WIDTH)
             output.write(
-                explanations.explain_as_text(query, checked, field, width=width, colour=output.should_use_color())
+                explanations.explain_as_text(query, checked, field, width=width, colour=output.is_color_enabled())
             )
     return 0
 
@@ -72,10 +72,10 @@ def rules(output: Output) -> int:
             "code": code,
             "severity": get_severity(kind.weight),
             "lenient": get_severity(kind.weight, lenient=True),
-            "rule": code in rules_by_code(),
+            "rule": code in index_rules(),
             "meaning": kind.text,
         }
-        for code, kind in list_finding_kinds().items()
+        for code, kind in index_finding_kinds().items()
     ]
     if output.format == "json":
         output.write_json((), rules=entries)

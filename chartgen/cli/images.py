@@ -103,7 +103,7 @@ def _serialize_image(image: Image) -> dict[str, Any]:
         "repository": repository,
         "tag": tag,
         "digest": digest,
-        "floating": image.floating,
+        "floating": image.is_floating,
         "objects": image.objects,
         "uses": [{"object": use.object, "by": use.by, "path": format_path(use.path)} for use in image.uses],
     }
@@ -121,5 +121,5 @@ def _check_floating_tags(name: str, used_images: Iterable[Image]) -> Sequence[Fi
             hint="pin a full version or a digest",
         )
         for image in used_images
-        if image.floating
+        if image.is_floating
     ]

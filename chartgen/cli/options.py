@@ -279,7 +279,7 @@ def target_options(command: CommandFunction) -> CommandFunction:
 
 def _complete_code(_: click.Context, __: click.Parameter, incomplete: str) -> list[str]:
     before, comma, prefix = incomplete.rpartition(",")
-    return [f"{before}{comma}{code}" for code in rules.list_finding_kinds() if code.startswith(prefix)]
+    return [f"{before}{comma}{code}" for code in rules.index_finding_kinds() if code.startswith(prefix)]
 
 
 _CODES_HELP = "comma-separated finding codes, where `*` is a wildcard."
@@ -307,7 +307,7 @@ def read_build_file(select: Iterable[str] = (), ignore: Iterable[str] = ()) -> B
 
 def _parse_codes(arguments: Iterable[str], option: str) -> tuple[str, ...]:
     codes = [code.strip() for text in arguments for code in text.split(",") if code.strip()]
-    known_codes = [*rules.list_finding_kinds()] if codes else []
+    known_codes = [*rules.index_finding_kinds()] if codes else []
     for code in [*codes]:
         if fnmatch.filter(known_codes, code):
             continue

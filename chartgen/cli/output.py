@@ -100,16 +100,16 @@ class Output(NamedTuple):
         """Write the result and the findings as JSON."""
         self.write(json.format_findings(redact_findings(findings), **result))
 
-    def should_use_color(self) -> bool:
+    def is_color_enabled(self) -> bool:
         """Return whether to write the result in color."""
-        return self.file is None and terminal.should_use_color(sys.stdout, self.color)
+        return self.file is None and terminal.is_color_enabled(sys.stdout, self.color)
 
     def get_width(self) -> int:
         """Return the width of the terminal."""
         return terminal.get_terminal_width(sys.stdout)
 
     def _format_findings(self, findings: Sequence[Finding], stream: TextIO | None) -> str:
-        use_color = stream is not None and terminal.should_use_color(stream, self.color)
+        use_color = stream is not None and terminal.is_color_enabled(stream, self.color)
         return text.format_findings(
             redact_findings(findings), use_color=use_color, width=terminal.get_terminal_width(stream)
         )

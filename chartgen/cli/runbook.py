@@ -103,7 +103,7 @@ def runbook(
     if output.format == "markdown":
         output.write(guide.text)
     else:
-        output.write(format_markdown(guide.text, min(output.get_width(), _MAX_WIDTH), output.should_use_color()))
+        output.write(format_markdown(guide.text, min(output.get_width(), _MAX_WIDTH), output.is_color_enabled()))
     return 0
 
 

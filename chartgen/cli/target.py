@@ -5,7 +5,7 @@ from pathlib import Path
 
 from chartgen.cli.output import Output
 from chartgen.publishing.next_step import NextStep
-from chartgen.target import Target, TargetPart
+from chartgen.target import Target, TargetField
 from chartgen.target.text import describe_newer_consul, describe_placeholders, describe_target
 
 _MAX_NAMES = 3
@@ -14,7 +14,7 @@ _MAX_NAMES = 3
 def report_target(target: Target, output: Output) -> None:
     """Print the inferred fields of the target, and a note if a newer Consul version exists."""
     # a chart does not depend on its release name and namespace, so their defaults are not used
-    parts: list[TargetPart] = ["consul"]
+    parts: list[TargetField] = ["consul"]
     parts += filter(target.is_known, ("release", "namespace"))
     if description := describe_target(target, parts):
         output.info(f"target: {description}")

@@ -64,7 +64,7 @@ class CheckResult(NamedTuple):
 
     def filter_findings(self, findings: Iterable[Finding]) -> tuple[Finding, ...]:
         """Return the findings that are not ignored, with their severities for strict or lenient mode."""
-        return apply_mode(filter(self.selection.should_report, findings), strict=self.strict)
+        return apply_mode(filter(self.selection.record_and_select, findings), strict=self.strict)
 
 
 def validate_schema(merged: MergedValues, loaded: LoadedValues, options: Options) -> CheckResult:
@@ -92,11 +92,13 @@ def validate_schema(merged: MergedValues, loaded: LoadedValues, options: Options
     invalid_paths = {*(loaded.unreadable_paths or ())}
     for finding in schema_findings:
         invalid_paths |= {
-            *_find_unreliable_paths(finding, merged.user, strict=options.strict and selection.should_report(finding))
+            *_find_unreliable_paths(
+                finding, merged.user, strict=options.strict and selection.record_and_select(finding)
+            )
         }
     for finding in embedded_findings if options.strict else ():
         # rules read strings defensively, because a string may contain anything
-        if finding.about in TYPE_SUBJECTS and selection.should_report(finding):
+        if finding.about in TYPE_SUBJECTS and selection.record_and_select(finding):
             invalid_paths |= {*_find_unreliable_paths(finding, merged.user, strict=True)}
     view = schema.create_values_view(schema.fill_removed_defaults(merged.effective))
     facts = Facts(view)
@@ -224,7 +226,7 @@ def _escalate_yaml_syntax(finding: Finding, facts: Facts) -> Finding:
         return finding
     breaks_manifest = templated.format_path_pattern(
         finding.path
-    ) in templated.load_templated_paths() and templated.is_used(finding.path, facts)
+    ) in templated.load_templated_paths() and templated.is_value_used(finding.path, facts)
     return replace(finding, weight="refused") if breaks_manifest else finding
 
 

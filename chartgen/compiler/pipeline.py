@@ -93,7 +93,7 @@ def _build_chart(checked: CheckResult, options: Options) -> CheckResult:
 def _finalize_result(checked: CheckResult, target: Target, options: Options) -> CheckResult:
     """Group related findings, report unused ignore comments, redact secrets, and attach the findings to the chart."""
     findings = unexpanded_variables.summarize_unexpanded_variables(checked.findings, checked.merged.user)
-    checked = checked._replace(findings=tuple(map(add_caveats, manifests.images.merge_findings(findings))))
+    checked = checked._replace(findings=tuple(map(add_caveats, manifests.images.merge_image_findings(findings))))
     checked = checked.with_findings(checked.selection.check_ignore_comments(has_chart=checked.chart is not None))
     checked = checks.redact_secrets(checked, options)
     if checked.chart is None:

@@ -38,7 +38,7 @@ class Selector:
     # the codes of all findings, including suppressed ones
     seen: set[str] = field(default_factory=set)
 
-    def should_report(self, finding: Finding) -> bool:
+    def record_and_select(self, finding: Finding) -> bool:
         """Return whether to report a finding, and record its code and the ignore comments that match it.
 
         Errors that prevent a build are always reported.

@@ -87,7 +87,7 @@ def compile_values_state(name: str, loaded: LoadedValues, options: Options, targ
     objects = list(chart.objects(target.release, target.namespace, upgrade=True))
     renamed_images = chart.done.renamed if chart.done is not None else {}
     with chart.target.use_consul():
-        rejected_keys = charts.check_release_values(target, chart.values, options.late, renamed_images)
+        rejected_keys = charts.find_rejected_release_keys(target, chart.values, options.late, renamed_images)
     return ReleaseState(
         name,
         "values",
@@ -98,7 +98,7 @@ def compile_values_state(name: str, loaded: LoadedValues, options: Options, targ
         chart.diagnostics,
         flags=chart.flags,
         image_flag_sources=result.merged.sources[len(loaded.sources) :],
-        marks=causes.collect_marks(chart, target),
+        marks=causes.collect_changed_fields(chart, target),
         target=target.with_consul_of(chart.target),
         rejected_keys=rejected_keys,
     )
@@ -167,7 +167,7 @@ def _is_assignment(text: str) -> bool:
     return _ASSIGNMENT.match(text) is not None and not os.path.exists(text)
 
 
-def list_files(text: str) -> list[str]:
+def list_state_paths(text: str) -> list[str]:
     """Return the chart and file paths in a state argument, without its assignments."""
     return [part for part in _split_state_argument(text) if not _is_assignment(part)]
 
@@ -177,7 +177,7 @@ def inspect_state(text: str) -> list[TargetCandidate]:
 
     An unreadable state has no candidates; `load_states` reports the error.
     """
-    paths = list_files(text)
+    paths = list_state_paths(text)
     with suppress(Rejected):
         if paths and charts.is_chart_path(paths[0]):
             return [charts.inspect_chart_path(paths[0])]
@@ -202,7 +202,7 @@ def load_state(
 ) -> ReleaseState:
     """Load one state specified on the command line. Raise `Rejected` on errors."""
     parts, name = _split_state_argument(text), redact_text(text)
-    paths = list_files(text)
+    paths = list_state_paths(text)
     flags = tuple(("set", part) for part in parts if _is_assignment(part))
     inputs = ValuesArguments((*common.files, *paths), (*common.flags, *flags))  # type: ignore[arg-type]
     first_path = paths[0] if paths else ""

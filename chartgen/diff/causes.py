@@ -172,7 +172,7 @@ def _diff_trials(before: ProbeRender, after: ProbeRender) -> dict[ObjectIdentity
     changed: dict[ObjectIdentity, Sequence[KeyPath]] = {}
     for key, documents in before.find_changed_documents(after).items():
         installed = [
-            resolve_placeholders(document.data, trial.answer)
+            resolve_placeholders(document.data, trial.evaluate)
             for document, trial in zip(documents, (before, after), strict=False)
         ]
         changed[key] = [field.path for field in diff_fields(*installed)] if len(installed) == 2 else [_WHOLE_OBJECT]
@@ -198,7 +198,7 @@ def _list_sources(state: ReleaseState, other: ReleaseState) -> tuple[Source, ...
     return (*state.sources, *state.image_flag_sources)
 
 
-def collect_marks(chart: Chart, target: Target) -> dict[ObjectIdentity, tuple[ChangedField, ...]]:
+def collect_changed_fields(chart: Chart, target: Target) -> dict[ObjectIdentity, tuple[ChangedField, ...]]:
     """Map each object to the fields that patches and flags changed. An empty path marks a removed object."""
     if chart.done is None:
         return {}

@@ -22,7 +22,7 @@ from chartgen.values import merge_sources, merging, source, tree
 from chartgen.values.findings import reject
 from chartgen.values.inputs import ValuesArguments
 from chartgen.values.source import Source
-from chartgen.version import check_format
+from chartgen.version import require_supported_format
 
 _CHART, _VALUES, _SCHEMA = "Chart.yaml", "values.yaml", "values.schema.json"
 _NO_INPUTS = ValuesArguments()
@@ -57,7 +57,7 @@ def load_chart_state(
     with consul_versions.use_consul_version(metadata.get_consul_version(meta)):
         values = source.read_text(files.get(_VALUES) or b"{}", f"{path}/{_VALUES}")
         if is_compiled:
-            check_format(annotations.get(metadata.CHART_FORMAT), path)
+            require_supported_format(annotations.get(metadata.CHART_FORMAT), path)
         loaded = (inputs if is_compiled else all_inputs).read()
         if loaded.findings:
             raise Rejected(loaded.findings)
@@ -71,7 +71,7 @@ def load_chart_state(
         if objects is None:
             objects = _render_with_helm(path, merge_sources(sources), target)
         chart_state = replace(chart_state, objects=tuple(objects), values=effective_values, sources=(values, *sources))
-        rejected_keys = check_release_values(
+        rejected_keys = find_rejected_release_keys(
             target, values.data, recompile.read_install_time_keys(meta), metadata.parse_renamed_images(annotations)
         )
         chart_state = replace(chart_state, rejected_keys=rejected_keys)
@@ -114,7 +114,7 @@ def select_install_values(target: Target, keys: Iterable[str]) -> tuple[Source, 
     return (Source("the release's values", selected),) if selected else ()
 
 
-def check_release_values(
+def find_rejected_release_keys(
     target: Target, built: Mapping[str, Any], install_keys: Iterable[str], renamed_images: Mapping[str, str]
 ) -> tuple[KeyPath, ...]:
     """Return the keys of the release's values that conflict with the values baked into a chart (`built`)."""
@@ -171,7 +171,7 @@ def _add_build_details(
     """
     try:
         chart = recompile.recompile_chart(path, files, meta)
-        marks = causes.collect_marks(chart, target)
+        marks = causes.collect_changed_fields(chart, target)
     except Rejected:
         return state
     old_names = {new: old for old, new in metadata.parse_renamed_images(meta["annotations"]).items()}

@@ -34,7 +34,7 @@ def format_comment(difference: UpgradeDiff, *, spelling: bool = False, findings:
     """
     result, *notes = summarize_diff(difference, spelling=spelling)
     title = f"### {_escape_text(difference.old)} → {_escape_text(difference.new)}"
-    head = [title, "", *list_problems(findings), f"**{result}**", *map(format_sentence, notes), ""]
+    head = [title, "", *format_problem_lines(findings), f"**{result}**", *map(format_sentence, notes), ""]
     for advice in sort_by_severity(difference.advice):
         label = advice.label or CONSEQUENCE_LABELS[advice.consequence]
         head += [f"**Consul, {format_sentence(advice.about)}: {label}.** {format_sentence(advice.reason)}", ""]
@@ -64,10 +64,10 @@ def format_comment(difference: UpgradeDiff, *, spelling: bool = False, findings:
 
 def format_failure(findings: Sequence[Finding]) -> str:
     """Format a pull request comment for a failed comparison."""
-    return "\n".join(["### The impact of this change is unknown", "", *list_problems(findings)])
+    return "\n".join(["### The impact of this change is unknown", "", *format_problem_lines(findings)])
 
 
-def list_problems(findings: Sequence[Finding]) -> list[str]:
+def format_problem_lines(findings: Sequence[Finding]) -> list[str]:
     """Format errors and caveats as the lines of a Markdown list; return an empty list if there are none."""
     problems = [finding for finding in findings if finding.severity == "error" or finding.code in _CAVEAT_CODES]
     lines = []

@@ -30,7 +30,7 @@ def is_level_reached(level: str, consequence: Consequence, *, is_changed: bool) 
     return level != "never" and consequence in CONSEQUENCES[: LEVELS.index(level) + 1]
 
 
-def find_gaps(state: ReleaseState, paths: Sequence[str]) -> Iterator[Finding]:
+def check_comparable(state: ReleaseState, paths: Sequence[str]) -> Iterator[Finding]:
     """Report a state that is empty or has errors, and so may not match the running release."""
     blank = [path for path in paths if _is_blank_file(path)]
     # an empty layer is common; an empty pipe, or nothing but empty files, means that a command failed

@@ -112,7 +112,7 @@ def format_groups_comment(charts: Sequence[ChartChange], findings: Sequence[Find
     """
     if not charts and has_errors(findings):
         return comment.format_failure(findings)
-    problems = "".join(f"{line}\n" for line in comment.list_problems(findings))
+    problems = "".join(f"{line}\n" for line in comment.format_problem_lines(findings))
     if not charts:
         revision = format_code_span(abbreviate_revision(since))
         return f"### No chart changes\n\n{problems}No chart has changed since {revision}.\n"

@@ -23,7 +23,7 @@ class ProbeRender(NamedTuple):
     """The documents of a trial render, by object identity, and the evaluator for their placeholders."""
 
     documents: Mapping[ObjectIdentity, Document]
-    answer: ExpressionEvaluator
+    evaluate: ExpressionEvaluator
 
     def find_changed_documents(self, other: "ProbeRender") -> dict[ObjectIdentity, list[Document]]:
         """Map each object that differs between two renders to its one or two documents."""

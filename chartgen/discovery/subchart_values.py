@@ -58,7 +58,7 @@ def _find_custom_key(path: KeyPath, version: str | None) -> KeyPath | None:
     """Return the start of a path, up to its first key that the chart does not have."""
     recorded = chart_versions.find_version(version or "")
     for start in reversed([*tree.iter_ancestors(path)]):
-        if recorded and chart_versions.list_versions_with(start):
+        if recorded and chart_versions.list_versions_with_key(start):
             is_known = chart_versions.has_key(start, recorded)
         else:
             properties = (nodes.find_node(start[:-1]) or {}).get("properties")

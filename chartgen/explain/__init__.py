@@ -36,7 +36,7 @@ def describe_types(node: Mapping[str, Any]) -> str:
     return describe.format_type_name(node, schema.load_full_schema()["$defs"]).replace("`", "")
 
 
-def find_related_rules(key_schema: KeySchema) -> Iterator[tuple[str, str]]:
+def iter_related_rules(key_schema: KeySchema) -> Iterator[tuple[str, str]]:
     """Yield (code, summary) for each rule that reads a key, one of its children or one of its parents.
 
     Rules that read the fewest values come first.
@@ -47,7 +47,7 @@ def find_related_rules(key_schema: KeySchema) -> Iterator[tuple[str, str]]:
         bundle.load_table("rule_reads").items(), key=lambda entry: (len(entry[1]), entry[0])
     ):
         if not ancestors.isdisjoint(read_paths) or any(path.startswith(prefix) for path in read_paths):
-            yield code, rules.list_finding_kinds()[code].text
+            yield code, rules.index_finding_kinds()[code].text
 
 
 def explain_as_text(
@@ -61,7 +61,7 @@ def explain_as_text(
     if isinstance(subject, ObjectTrace):
         return origins.format_trace(subject)
     if isinstance(subject, str):
-        return format_markdown(rules.load_page(subject), width, colour)
+        return format_markdown(rules.load_finding_page(subject), width, colour)
     if isinstance(subject, removed.RemovedValue):
         lines = [query, "", *_wrap_paragraph(f"Removed after chart {subject.last}: {subject.why}.", width), ""]
         lines += _format_row("instead", _describe_replacement(subject), width)
@@ -91,7 +91,7 @@ def format_key_details(
     With `checked`, also include the key's current value and affected objects. `limit` caps the number of objects and
     rules listed.
     """
-    rows = [*list_schema_facts(key_schema)]
+    rows = [*iter_schema_rows(key_schema)]
     if checked is not None:
         rows += [
             ("value", _format_effective_value(key_schema, *row)) for row in list_effective_values(key_schema, checked)
@@ -99,7 +99,7 @@ def format_key_details(
         objects, reason = list_affected_objects(key_schema, checked)
         rows += _truncate_rows("affects", [f"{name}  {file}" for name, file in objects] or [reason], limit)
     rows += _truncate_rows(
-        "rules", [f"{code}: {text}" for code, text in find_related_rules(key_schema)], limit or _MAX_RULES
+        "rules", [f"{code}: {text}" for code, text in iter_related_rules(key_schema)], limit or _MAX_RULES
     )
     lines = []
     for (previous_label, _), (label, text) in pairwise([("", ""), *rows]):
@@ -123,9 +123,9 @@ def explain_as_data(query: str, checked: CheckResult, field: str = "") -> dict[s
     if isinstance(subject, ObjectTrace):
         return origins.serialize_trace(subject)
     if isinstance(subject, str):
-        kind = rules.list_finding_kinds()[subject]
+        kind = rules.index_finding_kinds()[subject]
         return {
-            "kind": "finding", "code": subject, "meaning": kind.text, "page": rules.load_page(subject),
+            "kind": "finding", "code": subject, "meaning": kind.text, "page": rules.load_finding_page(subject),
             "severity": get_severity(kind.weight), "lenient": get_severity(kind.weight, lenient=True),
         }  # fmt: skip
     if isinstance(subject, removed.RemovedValue):
@@ -149,9 +149,9 @@ def explain_as_data(query: str, checked: CheckResult, field: str = "") -> dict[s
         "kind": "section" if subject.keys and not is_list else "setting",
         "path": subject.name,
         "description": subject.schema.get("description", ""),
-        "facts": dict(list_schema_facts(subject)),
+        "facts": dict(iter_schema_rows(subject)),
         "default": subject.default,
-        "rules": [{"code": code, "meaning": reason} for code, reason in find_related_rules(subject)],
+        "rules": [{"code": code, "meaning": reason} for code, reason in iter_related_rules(subject)],
         "keys": keys,
     }
     if not has_errors(checked.findings):
@@ -182,7 +182,7 @@ def _resolve_query(
     if not query:
         return KeySchema("", (), schema.load_full_schema(), None)
     code = OLD_CODES.get(query, query)
-    if code in rules.list_finding_kinds():
+    if code in rules.index_finding_kinds():
         return code
     if (key_schema := find_key_by_name(query)) is not None:
         return key_schema
@@ -219,7 +219,7 @@ def _format_row(label: str, text: str, width: int) -> list[str]:
     return [f"  {label:<{_LABEL_WIDTH}}{rows[0]}", *(margin + row for row in rows[1:])]
 
 
-def list_schema_facts(key_schema: KeySchema) -> Iterator[tuple[str, str]]:
+def iter_schema_rows(key_schema: KeySchema) -> Iterator[tuple[str, str]]:
     """Yield a (label, text) row for each property of a key, such as its type, default and example."""
     node = key_schema.schema
     is_section = bool(key_schema.keys) and "items" not in node and "default" not in node
@@ -312,7 +312,7 @@ def format_json_or_yaml(value: Any) -> str:
 def _report_unknown_query(query: str) -> Finding:
     """Return the finding for an unknown key or finding code, with suggestions."""
     if "-" in query and "." not in query:
-        codes = [*rules.list_finding_kinds()]
+        codes = [*rules.index_finding_kinds()]
         closest = suggest.find_closest(query, codes)
         hint = f"did you mean {closest}?" if closest else "`chartgen rules` lists all codes"
         return Finding("unknown-key", f"unknown finding code {query}", found=query, hint=hint)

@@ -158,7 +158,7 @@ def _iter_affecting_paths(document: Document, path: KeyPath, effective: Mapping[
     before = probe_render.render_probe(effective, affected_objects.PLACEHOLDER_TARGET, only=document.template)
     if before is None:
         return
-    key = probe_render.resolve_identity(document, before.answer)
+    key = probe_render.resolve_identity(document, before.evaluate)
     for read in sorted(document.reads):
         for alternative in affected_objects.iter_alternative_values(effective, read):
             after = probe_render.render_probe(

@@ -98,7 +98,7 @@ def enable(*paths: str) -> Hint:
     return Hint(f"{' and '.join(paths)}: true", [tuple(Edit(_parse_path(path), True) for path in paths)], verb="set")
 
 
-def set_to_choice(path: str | KeyPath, example: Any) -> Hint:
+def set_to_user_choice(path: str | KeyPath, example: Any) -> Hint:
     """Return a hint to set a key to a value of the user's choice, such as `example`."""
     return _make_edit_hint(Edit(_parse_path(path), example, is_example=True))
 

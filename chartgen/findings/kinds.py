@@ -49,7 +49,7 @@ def get_severity(weight: Weight, *, lenient: bool = False) -> Severity:
     return (_LENIENT_SEVERITIES if lenient else _STRICT_SEVERITIES)[weight]
 
 
-# the findings in `schema/_findings.yaml`, by code; rules describe themselves (`chartgen.rules.list_finding_kinds`)
+# the findings in `schema/_findings.yaml`, by code; rules describe themselves (`chartgen.rules.index_finding_kinds`)
 KINDS: Mapping[str, FindingKind] = {
     code: FindingKind(code, **row) for code, row in bundle.load_table("findings").items()
 }

@@ -11,10 +11,10 @@ from chartgen import bundle
 from chartgen.impact.advice_table import create_advice
 from chartgen.impact.migrations import check_acls, check_gossip, check_tls
 from chartgen.impact.object_diff import Change, get_identity
-from chartgen.impact.option_changes import check_options
+from chartgen.impact.option_changes import check_option_changes
 from chartgen.impact.servers import NAMESPACE_FLAGS, Objects, Servers, read_namespace_flags, read_servers
 from chartgen.impact.steps import Advice
-from chartgen.impact.upgrade_path import check_version
+from chartgen.impact.upgrade_path import check_version_change
 from chartgen.kubernetes.accessors import get_map
 from chartgen.kubernetes.formats import parse_quantity
 
@@ -38,7 +38,7 @@ def advise_on_changes(changes: Sequence[Change]) -> tuple[Advice, ...]:
     ]
     # servers that are removed or renamed take their options with them
     if running is None or (new_servers is not None and new_servers.name == running.name):
-        all_advice += check_options(old, new, running, {item.about for item in all_advice})
+        all_advice += check_option_changes(old, new, running, {item.about for item in all_advice})
     return (*all_advice, *(_check_migration_jobs(new) if old else ()))
 
 
@@ -158,7 +158,7 @@ def _check_migration_jobs(new: Objects) -> Iterator[Advice]:
 
 # Equally severe advice keeps this order. TLS precedes ACLs because it protects their tokens.
 _CHECKS: Sequence[Callable[[Servers, Servers], Iterator[Advice]]] = (
-    check_version,
+    check_version_change,
     _check_datacenter,
     _check_data_directory,
     _check_storage,

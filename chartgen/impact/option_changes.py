@@ -17,7 +17,9 @@ _GOSSIP_PORT = "ports.serf_lan"
 _Components = Mapping[str, FlatOptions]
 
 
-def check_options(old: Objects, new: Objects, running: Servers | None, reported: Collection[str]) -> Iterator[Advice]:
+def check_option_changes(
+    old: Objects, new: Objects, running: Servers | None, reported: Collection[str]
+) -> Iterator[Advice]:
     """Report changed options of Consul's components, skipping changes covered by the `reported` subjects."""
     before, after = read_component_options(old), read_component_options(new)
     if "server" in after and "server" not in before and before:

@@ -160,7 +160,7 @@ def _read_agents(role: str, workload: Mapping[str, Any], objects: Objects) -> Ag
     agent = find_main_container(pod)
     configuration: dict[str, Any] = {}
     extra_config: Mapping[str, Any] = {}
-    for file, options in list_config_files(pod, objects):
+    for file, options in iter_config_files(pod, objects):
         configuration = merging.apply_defaults(options, configuration)
         if file == "extra-from-values.json":
             extra_config = options
@@ -173,7 +173,7 @@ def _read_agents(role: str, workload: Mapping[str, Any], objects: Objects) -> Ag
     return Agents(role, configuration, extra_config, str(key or find_vault_secret(workload, "gossip.txt")))
 
 
-def list_config_files(pod: Mapping[str, Any], objects: Objects) -> Iterator[tuple[str, Mapping[str, Any]]]:
+def iter_config_files(pod: Mapping[str, Any], objects: Objects) -> Iterator[tuple[str, Mapping[str, Any]]]:
     """Yield the name and content of each JSON file in a pod's ConfigMaps, in Consul's load order."""
     config_maps = [data for data in objects if data.get("kind") == "ConfigMap"]
     files_by_config_map = {str(get_map(data, "metadata").get("name")): get_map(data, "data") for data in config_maps}

@@ -24,7 +24,7 @@ _FIRST_WITH_IBM_LICENSE = (1, 21, 7)
 _LTS_VERSIONS = ((1, 15), (1, 18))
 
 
-def check_version(old: Servers, new: Servers) -> Iterator[Advice]:
+def check_version_change(old: Servers, new: Servers) -> Iterator[Advice]:
     """Report a downgrade, a switch to the community edition, a skipped version, or a required license change."""
     first, last = _parse_image_version(old.image), _parse_image_version(new.image)
     enterprise = is_enterprise(new.image)
@@ -37,7 +37,7 @@ def check_version(old: Servers, new: Servers) -> Iterator[Advice]:
             _classify_downgrade(first, last), old, old=_format_minor_version(first), new=_format_minor_version(last)
         )
     elif first[:2] in _MINOR_VERSIONS and last[:2] in _MINOR_VERSIONS:
-        stops = find_stops(first, last, enterprise=enterprise)
+        stops = plan_upgrade_path(first, last, enterprise=enterprise)
         if len(stops) > 1:
             variables = {
                 "old": _format_minor_version(first),
@@ -58,7 +58,7 @@ def _classify_downgrade(first: Version, last: Version) -> str:
     return "rollback" if documented == _format_minor_version(last) else "downgrade"
 
 
-def find_stops(first: Version, last: Version, *, enterprise: bool) -> list[str]:
+def plan_upgrade_path(first: Version, last: Version, *, enterprise: bool) -> list[str]:
     """Return the Consul versions on the upgrade path, in order, ending with the target version."""
     position, end = _MINOR_VERSIONS.index(first[:2]), _MINOR_VERSIONS.index(last[:2])
     needs_license = enterprise and last[0] >= 2

@@ -31,7 +31,7 @@ _SCALARS: Mapping[str, tuple[tuple[type, ...], str]] = {
 
 
 @cache
-def list_built_in_kinds() -> Mapping[str, tuple[str, ...]]:
+def index_built_in_kinds() -> Mapping[str, tuple[str, ...]]:
     """Return the kinds in each stable built-in API version, such as `batch/v1`."""
     kinds_by_version: dict[str, tuple[str, ...]] = {}
     groups = {group.partition(".")[0] or "core": group for group in BUILT_IN_GROUPS}

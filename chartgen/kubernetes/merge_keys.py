@@ -41,6 +41,6 @@ def is_merged_scalar_list(path: KeyPath) -> bool:
     return path[-2:] in _MERGED_SCALAR_LISTS
 
 
-def is_replaced(kind: str, path: KeyPath) -> bool:
+def is_map_replaced(kind: str, path: KeyPath) -> bool:
     """Return whether a patch replaces the map at a path instead of merging it."""
     return kind == "PodDisruptionBudget" and path == ("spec", "selector")

@@ -158,7 +158,7 @@ def _find_comment_line(analysis: DocumentAnalysis, finding: Finding) -> int:
 def _propose_ignore_comments(text: DocumentText, number: int, code: str) -> Iterator[tuple[str, str]]:
     """Yield (title, new text) for each ignore comment position: inline, above the line, and top of the file."""
     if number:
-        start = text.find_offset(number, 1)
+        start = text.line_column_to_offset(number, 1)
         before, after = text.text[:start], text.text[start:]
         line = re.split("[\r\n]", after, maxsplit=1)[0]
         if existing := _IGNORE_COMMENT.search(line):

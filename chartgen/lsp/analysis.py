@@ -270,9 +270,11 @@ def _analyze_values(
 
 def _filter_visible_findings(checked: CheckResult, restored: Collection[KeyPath]) -> Iterator[Finding]:
     """Yield the findings, except any that are caused only by values restored from an earlier parse."""
-    is_explained = any(not tolerant_reader.is_below(path, restored) for path in checked.blocking_paths)
+    is_explained = any(not tolerant_reader.is_at_or_below(path, restored) for path in checked.blocking_paths)
     for finding in checked.findings:
-        if not tolerant_reader.is_below(finding.path, restored) and (finding.code != "rules-wait" or is_explained):
+        if not tolerant_reader.is_at_or_below(finding.path, restored) and (
+            finding.code != "rules-wait" or is_explained
+        ):
             yield finding
 
 
@@ -283,7 +285,9 @@ def _combine_layers(
     sources = (*other_layers.below, *([document_values] if document_values is not None else []), *other_layers.above)
     unread = None
     if parsed.unreadable_paths is not None and not other_layers.findings:
-        unread = frozenset(path for path in parsed.unreadable_paths if not tolerant_reader.is_below(path, restored))
+        unread = frozenset(
+            path for path in parsed.unreadable_paths if not tolerant_reader.is_at_or_below(path, restored)
+        )
     return LoadedValues(sources, (*other_layers.findings, *parsed.findings), unread)
 
 

@@ -56,7 +56,7 @@ def find_local_span(analysis: DocumentAnalysis, finding: Finding) -> Span | None
 def _make_diagnostic(analysis: DocumentAnalysis, finding: Finding, local_span: Span | None) -> lsp.Diagnostic:
     # rule pages ship with chartgen
     page = bundled_paths.RULE_PAGES / f"{finding.code}.md"
-    has_page = finding.code in rules.rules_by_code() and page.is_file()
+    has_page = finding.code in rules.index_rules() and page.is_file()
     related = [
         lsp.DiagnosticRelatedInformation(location, label)
         for span, label in _list_related_spans(finding, local_span)
@@ -101,7 +101,7 @@ def convert_spans(analysis: DocumentAnalysis, spans: Iterable[Span]) -> Iterator
 
 
 def _choose_tags(finding: Finding) -> list[lsp.DiagnosticTag]:
-    kind = rules.list_finding_kinds().get(finding.code)
+    kind = rules.index_finding_kinds().get(finding.code)
     if (kind and kind.about == "no effect") or (finding.weight == "unwise" and finding.code == "removed-value"):
         return [lsp.DiagnosticTag.Unnecessary]
     return [lsp.DiagnosticTag.Deprecated] if removed.is_removed_value_finding(finding) else []

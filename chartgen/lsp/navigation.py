@@ -40,7 +40,7 @@ def list_anchors(analysis: DocumentAnalysis) -> list[AnchorOccurrence]:
                 groups[token.value] = len(occurrences)
             elif not isinstance(token, yaml.AliasToken):
                 continue
-            start = analysis.text.find_offset(token.start_mark.line + 1, token.start_mark.column + 1) + 1
+            start = analysis.text.line_column_to_offset(token.start_mark.line + 1, token.start_mark.column + 1) + 1
             name_range = analysis.text.to_range(start, start + len(token.value))
             occurrences.append(AnchorOccurrence(token.value, is_anchor, start, name_range, groups.get(token.value, -1)))
     return occurrences

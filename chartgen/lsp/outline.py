@@ -36,8 +36,10 @@ def _iter_symbols(
         if key.start_mark.index < node.start_mark.index:
             continue  # an item that is an alias, or a merged key
         is_alias = value is not key and value.start_mark.index < key.end_mark.index
-        start = analysis.text.find_offset(key.start_mark.line + 1, key.start_mark.column + 1)
-        key_stop = analysis.text.find_offset(key.end_mark.line + 1, key.end_mark.column + 1) if is_map else start
+        start = analysis.text.line_column_to_offset(key.start_mark.line + 1, key.start_mark.column + 1)
+        key_stop = (
+            analysis.text.line_column_to_offset(key.end_mark.line + 1, key.end_mark.column + 1) if is_map else start
+        )
         stop = _convert_offset(analysis, text, key.end_mark.index if is_alias else _find_value_end(text, key, value))
         children = [] if is_alias else [*_iter_symbols(analysis, text, value, secrets)]
         yield lsp.DocumentSymbol(
@@ -64,7 +66,7 @@ def _find_value_end(text: str, key: Any, value: Any) -> int:
 
 def _convert_offset(analysis: DocumentAnalysis, text: str, index: int) -> int:
     """Convert an offset in the parsed text to an offset in the document."""
-    return analysis.text.find_offset(text.count("\n", 0, index) + 1, index - text.rfind("\n", 0, index))
+    return analysis.text.line_column_to_offset(text.count("\n", 0, index) + 1, index - text.rfind("\n", 0, index))
 
 
 def _name_item(value: Any, index: int, secrets: Sequence[Secret]) -> str:

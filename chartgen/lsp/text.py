@@ -63,7 +63,7 @@ class DocumentText:
         line = max(bisect_right(self._yaml_starts, offset) - 1, 0)
         return line + 1, offset - self._yaml_starts[line] + 1
 
-    def find_offset(self, line: int, column: int) -> int:
+    def line_column_to_offset(self, line: int, column: int) -> int:
         """Convert a one-based line and column to an offset."""
         if line > len(self._yaml_starts):
             return len(self.text)
@@ -73,9 +73,9 @@ class DocumentText:
         """Convert a span to an LSP range. A span without a line maps to the start of the text."""
         if not span.line:
             return self.to_range(0, 0)
-        start = self.find_offset(span.line, span.column)
+        start = self.line_column_to_offset(span.line, span.column)
         line_end = self._yaml_starts[span.line] if span.line < len(self._yaml_starts) else len(self.text)
-        stop = min(self.find_offset(span.line, span.end_column or span.column + 1), line_end)
+        stop = min(self.line_column_to_offset(span.line, span.end_column or span.column + 1), line_end)
         while stop > start and self.text[stop - 1] in "\r\n":
             stop -= 1
         return self.to_range(start, max(start, stop))

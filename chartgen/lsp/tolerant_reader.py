@@ -110,7 +110,7 @@ def restore_unreadable_values(parsed: PartialParse, before: Source | None) -> tu
             (),
         )
         target = broken_parent or path
-        if any(isinstance(key, int) for key in broken_parent) or is_below(target, paths):
+        if any(isinstance(key, int) for key in broken_parent) or is_at_or_below(target, paths):
             continue
         if broken_parent or (_has_key(old, path) and not _has_key(data, path)):
             value = tree.get_value(old, target)
@@ -119,7 +119,7 @@ def restore_unreadable_values(parsed: PartialParse, before: Source | None) -> tu
     return source._replace(data=data), frozenset(paths)
 
 
-def is_below(path: KeyPath, others: Collection[KeyPath]) -> bool:
+def is_at_or_below(path: KeyPath, others: Collection[KeyPath]) -> bool:
     """Return whether a path is at or below one of `others`."""
     return any(ancestor in others for ancestor in tree.iter_ancestors(path))
 

@@ -49,7 +49,7 @@ def check(documents: Sequence[Document], merged: MergedValues) -> list[Finding]:
     return list(findings.values())
 
 
-def merge_findings(findings: Sequence[Finding]) -> tuple[Finding, ...]:
+def merge_image_findings(findings: Sequence[Finding]) -> tuple[Finding, ...]:
     """Merge image mismatch findings with the same hint into a single error. Groups without an error are unchanged."""
     errors = [finding for finding in findings if finding.code in _MISMATCH_CODES and finding.severity == "error"]
     merged = []
@@ -96,7 +96,7 @@ def _check_container(container: _Container, documents: Sequence[Document], merge
 
 def _find_missing_features(image: str) -> list[Mapping[str, Any]]:
     """Return the rows of `_image_features.yaml` that an image does not support; [] if its version is unknown."""
-    kind, tag = image_versions.find_kind_name(image), image_name.get_tag(image)
+    kind, tag = image_versions.find_image_kind_name(image), image_name.get_tag(image)
     if kind is None or not image_versions.is_release_tag(tag):
         return []
     version = image_versions.parse_version(tag)
@@ -110,7 +110,7 @@ def _has_known_features(image: str) -> bool:
     A digest overrides the tag, and a patch release that was not checked may have backports.
     """
     version = image_versions.parse_version(image_name.get_tag(image))
-    newest_checked = bundle.load_table("image_features")[image_versions.find_kind_name(image)]["newest_checked"]
+    newest_checked = bundle.load_table("image_features")[image_versions.find_image_kind_name(image)]["newest_checked"]
     checked_versions = map(image_versions.parse_version, newest_checked)
     is_unchecked = any(checked[:2] == version[:2] and checked < version for checked in checked_versions)
     return "@" not in image and not is_unchecked
@@ -190,7 +190,7 @@ def _locate_image(container: _Container, merged: MergedValues) -> tuple[KeyPath,
     for key in reversed(image_versions.IMAGE_KEYS):
         path = tuple(key.split("."))
         pinned = str(tree.get_value(merged.effective, path))
-        is_same_kind = image_versions.find_kind(pinned) is image_versions.find_kind(image)
+        is_same_kind = image_versions.find_image_kind(pinned) is image_versions.find_image_kind(image)
         if path in document.reads and is_same_kind and image_name.get_tag(pinned) == image_name.get_tag(image):
             return path, values.find_key_spans(path, merged.sources)
     return origin.find_origin(document, (*container.path, "image"), image, merged)

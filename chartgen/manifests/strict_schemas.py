@@ -62,7 +62,7 @@ def _load_validator(version: Version, api_version: str, kind: str) -> Any:
     return jsonschema_rs.Draft202012Validator(json.loads(text), registry=_load_definitions(version))
 
 
-def is_defined(data: dict[str, Any], version: Version) -> bool:
+def is_kind_defined(data: dict[str, Any], version: Version) -> bool:
     """Return whether this Kubernetes version defines the object's kind."""
     return _load_validator(version, str(data.get("apiVersion")), str(data.get("kind"))) is not None
 

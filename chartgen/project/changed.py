@@ -53,7 +53,7 @@ def find_changes(charts: ProjectCharts, revision: Revision) -> ProjectChanges:
 def _read_old_charts(revision: Revision) -> ProjectCharts:
     path = revision.find_old_path(project.FILE)
     # git sees no rename if the file was also rewritten, or has not been added yet
-    paths = [path] if path is not None else revision.list_deleted(project.FILE)
+    paths = [path] if path is not None else revision.list_deleted_files(project.FILE)
     if not paths:
         return ProjectCharts()
     if len(paths) > 1:

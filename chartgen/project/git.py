@@ -27,17 +27,17 @@ def run(*arguments: str) -> bytes:
     return result.stdout
 
 
-def read_line(*arguments: str) -> str:
+def run_and_read_line(*arguments: str) -> str:
     """Run a git command that prints one line, and return that line."""
     return os.fsdecode(run(*arguments)).rstrip("\n")
 
 
-def read_fields(*arguments: str) -> list[str]:
+def run_and_split_output(*arguments: str) -> list[str]:
     """Run a git command and split its output at NUL characters. `arguments` must include `-z`."""
     return [field for field in os.fsdecode(run(*arguments)).split("\0") if field]
 
 
-def is_successful(*arguments: str) -> bool:
+def try_run(*arguments: str) -> bool:
     """Run a git command and return whether it exits with 0."""
     try:
         run(*arguments)
@@ -51,26 +51,26 @@ def resolve_commit(revision: str) -> str:
     # outside a repository, git's own message is the better one
     run("rev-parse", "--git-dir")
     try:
-        return read_line("rev-parse", "--verify", "--end-of-options", f"{revision}^{{commit}}")
+        return run_and_read_line("rev-parse", "--verify", "--end-of-options", f"{revision}^{{commit}}")
     except GitError:
         raise GitError(f"git revision {revision} not found; in a shallow clone, fetch it first") from None
 
 
 def list_parents(commit: str) -> list[str]:
     """Return the parents of a commit, including those that a shallow clone hides."""
-    header = read_line("cat-file", "commit", commit).partition("\n\n")[0]
+    header = run_and_read_line("cat-file", "commit", commit).partition("\n\n")[0]
     return [line.removeprefix("parent ") for line in header.splitlines() if line.startswith("parent ")]
 
 
 def find_merge_base(commit: str) -> str | None:
     """Return the merge base of `commit` and HEAD, or None if the clone's history does not contain it."""
     try:
-        return commit if commit in list_parents("HEAD") else read_line("merge-base", commit, "HEAD")
+        return commit if commit in list_parents("HEAD") else run_and_read_line("merge-base", commit, "HEAD")
     except GitError:
         return None
 
 
-def find_base(revision: str) -> ComparisonBase:
+def resolve_comparison_base(revision: str) -> ComparisonBase:
     """Return the merge base of a revision and HEAD.
 
     As in `git diff`, `REV...` also means the merge base, and `REV..` means the revision itself.
@@ -94,16 +94,18 @@ def find_old_path(commit: str, path: str) -> str | None:
     """
     renames = ("-z", "--name-status", "--find-renames", "--diff-filter=R", "--no-relative")
     # a rename and a rewrite in separate commits look like a new file when only the ends are compared
-    history = read_fields("log", "--format=", "--follow", *renames, f"{commit}..HEAD", "--", f":(top,literal){path}")
+    history = run_and_split_output(
+        "log", "--format=", "--follow", *renames, f"{commit}..HEAD", "--", f":(top,literal){path}"
+    )
     if history:
         return history[-2]
-    fields = read_fields("diff", *renames, commit, "--")
+    fields = run_and_split_output("diff", *renames, commit, "--")
     return dict(zip(fields[2::3], fields[1::3], strict=True)).get(path)
 
 
 def fetch_commit(commit: str) -> None:
     """Fetch a commit from origin unless the clone has it."""
-    if not is_successful("cat-file", "-e", f"{commit}^{{commit}}"):
+    if not try_run("cat-file", "-e", f"{commit}^{{commit}}"):
         _fetch(commit)
 
 
@@ -128,4 +130,4 @@ def _fetch(*revisions: str, depth: str = "--depth=1") -> None:
 
 
 def _is_shallow() -> bool:
-    return read_line("rev-parse", "--is-shallow-repository") == "true"
+    return run_and_read_line("rev-parse", "--is-shallow-repository") == "true"

@@ -11,7 +11,7 @@ from chartgen.schema import fast_validator, suggest
 from chartgen.validation import schema_errors, validator
 from chartgen.values import source
 from chartgen.values.source import Source
-from chartgen.version import check_format
+from chartgen.version import require_supported_format
 
 # such as `[{cluster}.yaml]`, where YAML takes the brace for the start of a map
 _VARIABLE_IN_FLOW_LIST = r"\[[^\]]*\{[A-Za-z]"
@@ -23,7 +23,7 @@ def parse_and_validate(content: bytes, name: str) -> Source:
         build_file = source.read_text(content, name)
     except Rejected as rejected:
         raise Rejected([_add_quoting_hint(finding) for finding in rejected.diagnostics]) from None
-    check_format(build_file.data.get("format"), name, build_file.value_spans.get(("format",)))
+    require_supported_format(build_file.data.get("format"), name, build_file.value_spans.get(("format",)))
     if not fast_validator.matches_schema(build_file.data, bundle.load_table("build_file"), {}):
         raise Rejected(limit_findings(_iter_schema_errors(build_file)))
     return build_file

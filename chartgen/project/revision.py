@@ -36,9 +36,9 @@ class Revision:
 
     def __init__(self, name: str) -> None:
         self.commit = git.resolve_commit(name)
-        self._root = git.read_line("rev-parse", "--show-toplevel")
+        self._root = git.run_and_read_line("rev-parse", "--show-toplevel")
         # relative to the root of the repository, as are the keys of both maps below
-        self.directory = normalize_path(git.read_line("rev-parse", "--show-prefix"))
+        self.directory = normalize_path(git.run_and_read_line("rev-parse", "--show-prefix"))
         self._entries: dict[str, _TreeEntry] = {}
         self._children: dict[str, set[str]] = {}
         self._add_commit(self.commit, ".")
@@ -69,7 +69,7 @@ class Revision:
         old = None if in_repository.startswith("../") else git.find_old_path(self.commit, in_repository)
         return posixpath.relpath(old, self.directory) if old is not None and old in self._entries else None
 
-    def list_deleted(self, name: str) -> list[str]:
+    def list_deleted_files(self, name: str) -> list[str]:
         """Return the paths of the files called `name` that were deleted since this commit."""
         paths = (path for path in self._entries if posixpath.basename(path) == name)
         deleted = (path for path in paths if not os.path.lexists(os.path.join(self._root, path)))
@@ -78,7 +78,7 @@ class Revision:
     def is_unversioned(self, path: str) -> bool:
         """Return whether a working tree file is ignored by git or is outside the repository."""
         is_outside = not Path(path).resolve().is_relative_to(Path(self._root).resolve())
-        return is_outside or git.is_successful("check-ignore", "--quiet", "--", path)
+        return is_outside or git.try_run("check-ignore", "--quiet", "--", path)
 
     @contextmanager
     def check_out(self, old_paths: Mapping[str, str | None], empty: Sequence[str] = ()) -> Iterator[None]:
@@ -112,7 +112,7 @@ class Revision:
     def _add_commit(self, commit: str, prefix: str) -> None:
         """Index the files of a commit under `prefix`, which is "." or the path of a submodule."""
         repository = os.path.join(self._root, prefix)
-        for row in git.read_fields("-C", repository, "ls-tree", "-r", "-z", "--full-tree", commit):
+        for row in git.run_and_split_output("-C", repository, "ls-tree", "-r", "-z", "--full-tree", commit):
             # `100644 blob 8baef1b4…<tab>values.yaml`
             header, _, name = row.partition("\t")
             mode, _, object_id = header.split(" ")
@@ -129,11 +129,11 @@ class Revision:
         repository = os.path.join(self._root, path)
         if not os.path.exists(os.path.join(repository, ".git")):
             return
-        if git.is_successful("-C", repository, "cat-file", "-e", commit):
+        if git.try_run("-C", repository, "cat-file", "-e", commit):
             self._add_commit(commit, path)
             return
         # assume today's files, so that an optional layer is reported as unreadable instead of being omitted
-        for name in git.read_fields("-C", repository, "ls-files", "-z"):
+        for name in git.run_and_split_output("-C", repository, "ls-files", "-z"):
             self._add_entry(f"{path}/{name}", _TreeEntry(_FILE, "", repository))
 
     def _add_entry(self, path: str, entry: _TreeEntry) -> None:

@@ -35,11 +35,11 @@ class RevisionTargets:
         self._revision, self._finder = revision, TargetFinder()
         self._indexes: dict[str, Index] = {}
 
-    def prepare_new(self, new: Build, old: Build | None) -> Build:
+    def prepare_new_build(self, new: Build, old: Build | None) -> Build:
         """Return the working tree's build with its target candidates added."""
         return self._finder.add_previous_version(new if old is None else _inherit_helm_release(new, old))
 
-    def prepare_old(self, old: Build, new: Build) -> Build:
+    def prepare_old_build(self, old: Build, new: Build) -> Build:
         """Return the revision's build with its target candidates added.
 
         --consul does not override the Consul version that the revision specifies. Charts committed at the revision take

@@ -12,7 +12,7 @@ from chartgen.project import BuildFile, patterns
 from chartgen.project.build import Build
 from chartgen.project.entries import expand_charts
 from chartgen.project.file_source import DiskFiles, normalize_path
-from chartgen.target import TargetCandidate, TargetOrigin, find_agreement
+from chartgen.target import TargetCandidate, TargetOrigin, intersect_candidates
 from chartgen.values.files import make_portable_names
 
 if TYPE_CHECKING:
@@ -42,16 +42,18 @@ class TargetFinder:
         This is the common target of the charts that use the file, or the target in `defaults` if no chart uses it.
         """
         if builds := self.find_builds(files):
-            return find_agreement([build.configured_target for build in builds])
+            return intersect_candidates([build.configured_target for build in builds])
         consul, release, namespace = (self._get_default(key) for key in ("consul", "release", "namespace"))
         return TargetCandidate(TargetOrigin.BUILD_FILE, consul=consul, release=release, namespace=namespace)
 
     def _inspect_previous_version(self, files: Sequence[str]) -> TargetCandidate:
         if builds := self.find_builds(files):
             builds = [*map(self.add_previous_version, builds)]
-            return find_agreement([candidate for build in builds for candidate in build.candidates])
+            return intersect_candidates([candidate for build in builds for candidate in build.candidates])
         previous = self.find_charts_built_from(files)
-        return find_agreement([metadata.inspect_chart(entry, TargetOrigin.PREVIOUS_VERSION) for _, entry in previous])
+        return intersect_candidates(
+            [metadata.inspect_chart(entry, TargetOrigin.PREVIOUS_VERSION) for _, entry in previous]
+        )
 
     def find_previous_version(self, build: Build) -> "Entry | None":
         """Return the index entry of a chart's previous version in its output directory."""

@@ -62,7 +62,7 @@ class VersionDecision(NamedTuple):
 
     def collect_findings(self, selection: Selection) -> tuple[Finding, ...]:
         """Return the chart's findings and the selected versioning warnings."""
-        return (*self.chart.diagnostics, *filter(Selector(selection, ()).should_report, self.warnings))
+        return (*self.chart.diagnostics, *filter(Selector(selection, ()).record_and_select, self.warnings))
 
 
 class PublishOutcome(NamedTuple):

@@ -13,7 +13,7 @@ def describe_deployment(deployment: Deployment, unknown: Sequence[Unknown] = ())
     details = [f"chart {deployment.chart_version}" if deployment.chart_version else missing_version]
     details += [f"release {deployment.release}"] if deployment.release else []
     details += [f"namespace {deployment.namespace}"] if deployment.namespace else []
-    suffix = f"; unknown: {count_unknown(unknown)}" if unknown else ""
+    suffix = f"; unknown: {format_unknown_count(unknown)}" if unknown else ""
     return f"{deployment.span.source}:{deployment.span.line}: {deployment.name} ({', '.join(details)}){suffix}"
 
 
@@ -23,7 +23,7 @@ def describe_unknown(unknown: Unknown) -> str:
     return f"{unknown.span}: {subject}" + (f": {unknown.reason}" if unknown.reason else "")
 
 
-def count_unknown(unknown: Sequence[Unknown]) -> str:
+def format_unknown_count(unknown: Sequence[Unknown]) -> str:
     """Format the number of unknown values and sources, such as "2 values and 1 source"."""
     sources = sum(not value.path for value in unknown)
     counts = ((len(unknown) - sources, "value"), (sources, "source"))

@@ -55,7 +55,7 @@ def list_affected_charts(finding: Finding) -> list[tuple[str, str]]:
     return [("affects", f"{len(names)} charts: {listing}")]
 
 
-def is_file(span: Span) -> bool:
+def is_file_span(span: Span) -> bool:
     """Return whether a span is in a file rather than a flag, standard input or a Python mapping."""
     return not span.source.startswith(("--", "<"))
 
@@ -72,20 +72,20 @@ def attach_fallback_locations(findings: Iterable[Finding], files: Sequence[str])
     for finding in all_findings:
         candidates = errors if finding.severity == "note" else ()
         causes = (error for error in candidates if not finding.charts or finding.charts[0] in error.charts)
-        spans = (span for related in (finding, *causes) for span in related.spans if is_file(span))
+        spans = (span for related in (finding, *causes) for span in related.spans if is_file_span(span))
         located.append(replace(finding, shown_at=next(spans, first_line)))
     return located
 
 
 def get_report_location(finding: Finding) -> Span:
     """Return the location at which reports show a finding. Without any file, use the placeholder name `values`."""
-    return next(filter(is_file, finding.spans), None) or finding.shown_at or Span("values", 1, 1)
+    return next(filter(is_file_span, finding.spans), None) or finding.shown_at or Span("values", 1, 1)
 
 
 def format_one_line_with_flag(finding: Finding) -> str:
     """Format a finding as one line, appending its source if that is a flag or another non-file input."""
     text = format_one_line(finding)
-    if not finding.spans or is_file(finding.spans[0]):
+    if not finding.spans or is_file_span(finding.spans[0]):
         return text
     return f"{text}; in: {finding.spans[0].source}"
 

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from chartgen.findings import Finding
-from chartgen.report.finding import format_one_line, is_file, make_relative_path, sort_by_location
+from chartgen.report.finding import format_one_line, is_file_span, make_relative_path, sort_by_location
 from chartgen.values.user_text import replace_nonprintable
 
 
@@ -19,7 +19,7 @@ def format_findings(findings: Sequence[Finding]) -> str:
     lines = []
     for finding in sort_by_location(findings):
         location = ""
-        for span in filter(is_file, finding.spans[:1]):
+        for span in filter(is_file_span, finding.spans[:1]):
             location = f"file={escape_property(make_relative_path(span.source))},line={max(1, span.line)},col={max(1, span.column)},"
             if span.end_column > span.column:
                 # GitHub includes the last column

@@ -7,7 +7,7 @@ from chartgen.findings import Finding, Span
 from chartgen.report.finding import (
     format_one_line_with_flag,
     get_report_location,
-    is_file,
+    is_file_span,
     make_relative_path,
     sort_by_location,
 )
@@ -30,7 +30,7 @@ def _build_diagnostic(finding: Finding) -> dict[str, Any]:
         "code": {"value": finding.code},
         "location": _build_location(get_report_location(finding)),
     }
-    if related_spans := [span for span in finding.spans if is_file(span)][1:]:
+    if related_spans := [span for span in finding.spans if is_file_span(span)][1:]:
         data["relatedLocations"] = [{"location": _build_location(span)} for span in related_spans]
     return data
 

@@ -11,7 +11,7 @@ from chartgen.findings import Finding, Span, format_path
 from chartgen.report.finding import (
     format_one_line_with_flag,
     get_report_location,
-    is_file,
+    is_file_span,
     make_relative_path,
     sort_by_location,
 )
@@ -48,13 +48,13 @@ def format_findings(findings: Sequence[Finding]) -> str:
 
 def _build_rule(code: str) -> dict[str, Any]:
     description = (
-        rules.list_finding_kinds()[code].text if code in rules.list_finding_kinds() else code.replace("-", " ")
+        rules.index_finding_kinds()[code].text if code in rules.index_finding_kinds() else code.replace("-", " ")
     )
     return {
         "id": code,
         "shortDescription": {"text": description},
         "fullDescription": {"text": description},
-        "help": {"text": f"{description} See `chartgen explain {code}`.", "markdown": rules.load_page(code)},
+        "help": {"text": f"{description} See `chartgen explain {code}`.", "markdown": rules.load_finding_page(code)},
     }
 
 
@@ -63,8 +63,8 @@ def _build_result(finding: Finding, rule_index: int, ids: dict[str, str]) -> dic
     location: dict[str, Any] = {"physicalLocation": _build_physical_location(get_report_location(finding))}
     if name:
         location["logicalLocations"] = [{"fullyQualifiedName": name, "kind": "member"}]
-    related_spans = [span for span in finding.spans if is_file(span)][1:]
-    related_spans += [span for part in finding.parts for span in part.spans[:1] if is_file(span)]
+    related_spans = [span for span in finding.spans if is_file_span(span)][1:]
+    related_spans += [span for part in finding.parts for span in part.spans[:1] if is_file_span(span)]
     return {
         "ruleId": finding.code,
         "ruleIndex": rule_index,

@@ -13,7 +13,7 @@ def make_painter(use_color: bool) -> Paint:
     return lambda text, code: f"\x1b[{code}m{text}\x1b[0m" if use_color else text
 
 
-def should_use_color(stream: Any, when: str = "auto") -> bool:
+def is_color_enabled(stream: Any, when: str = "auto") -> bool:
     """Return whether to use color on a stream. `when` is `always`, `never` or `auto`.
 
     With `auto`, NO_COLOR disables color, FORCE_COLOR enables it, and otherwise only terminals get color.

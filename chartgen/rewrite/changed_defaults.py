@@ -20,7 +20,7 @@ _MAX_LISTED = 8
 _MAX_CHANGE_LENGTH = 60
 
 
-def find_chart_key(path: KeyPath) -> KeyPath:
+def get_chart_key(path: KeyPath) -> KeyPath:
     """Return the chart key that contains a path, such as `server.resources` for `server.resources.limits.cpu`."""
     return next(
         (
@@ -32,7 +32,7 @@ def find_chart_key(path: KeyPath) -> KeyPath:
     )
 
 
-def find_default_changes(sources: Sequence[Source], old_user: Mapping[str, Any], version: str) -> Iterator[Finding]:
+def report_default_changes(sources: Sequence[Source], old_user: Mapping[str, Any], version: str) -> Iterator[Finding]:
     """Yield a warning for each default that the values rely on and that has changed since chart `version`.
 
     `sources` hold the migrated values, and `old_user` the values before the migration.
@@ -40,11 +40,11 @@ def find_default_changes(sources: Sequence[Source], old_user: Mapping[str, Any],
     _, user, new = values.merge_values(sources, schema.load_defaults())
     old = merging.apply_defaults(user, chart_versions.get_default((), version))
     errors = _collect_error_codes(sources)
-    for key in list_keys():
+    for key in list_non_image_keys():
         if not chart_versions.has_key(key, version) or not is_in_use(key, old):
             continue
         before, after = resolve_value(key, old), resolve_value(key, new)
-        if tree.is_identical(before, after) or removed.is_needed_by_removed(key, old_user):
+        if tree.is_identical(before, after) or removed.is_required_by_removed_value(key, old_user):
             continue
         message = f"the default of {format_path(key)} has changed since chart {version}"
         if (
@@ -62,7 +62,7 @@ def summarize_unset_defaults(user: Mapping[str, Any]) -> Iterator[Finding]:
     """
     effective = merging.apply_defaults(user, schema.load_defaults())
     changed = {}
-    for key in list_keys():
+    for key in list_non_image_keys():
         is_relied_on = not tree.has_path(user, key) and is_in_use(key, effective)
         if is_relied_on and (versions := chart_versions.list_affected_versions(key, schema.index_defaults()[key], key)):
             changed[key] = versions[-1]
@@ -89,9 +89,9 @@ def _format_changes(changed: Mapping[KeyPath, str]) -> str:
     return listed + (f" and {len(changed) - _MAX_LISTED} more" if len(changed) > _MAX_LISTED else "")
 
 
-def list_keys() -> list[KeyPath]:
+def list_non_image_keys() -> list[KeyPath]:
     """Return the current chart's keys except the images, which every upgrade is meant to change."""
-    keys = dict.fromkeys(map(find_chart_key, tree.collect_leaves(schema.load_defaults())))
+    keys = dict.fromkeys(map(get_chart_key, tree.collect_leaves(schema.load_defaults())))
     return [key for key in keys if format_path(key) not in schema.list_paths_referencing("imageReference")]
 
 

@@ -87,7 +87,8 @@ def fix_text(
             if candidate.fix
             and (not codes or candidate.code in codes)
             and not (
-                removed.is_removed_value_finding(candidate) and removed.is_overriding(candidate.path, set_elsewhere)
+                removed.is_removed_value_finding(candidate)
+                and removed.is_affected_by_other_files(candidate.path, set_elsewhere)
             )
         ]
 
@@ -107,7 +108,7 @@ def fix_text(
     conversions = list_fixes(
         finding
         for finding in initial
-        if since and removed.is_removed_value_finding(finding) and removed.is_read_by(finding.path, since)
+        if since and removed.is_removed_value_finding(finding) and removed.is_in_chart_version(finding.path, since)
     )
     running = apply_fixes(text, conversions)
     risks = safety.find_unsafe_fixes(
@@ -175,7 +176,7 @@ def _adjust_removed_value_fixes(
     for conversion in flatten_findings(removed.find_conversions(user, effective)):
         # moving a value that the chart ignores would enable something; removing it does not
         is_removal = conversion.fix is not None and conversion.fix.action == "remove"
-        is_converted = convert and (is_removal or removed.is_read_by(conversion.path, since))
+        is_converted = convert and (is_removal or removed.is_in_chart_version(conversion.path, since))
         allowed[conversion.path] = conversion if is_converted else removed.restrict_fix(conversion, effective, since)
     return [
         replace(finding, fix=allowed[finding.path].fix, hint=allowed[finding.path].hint)
@@ -200,7 +201,7 @@ def migrate_text(
     changed defaults. Without `since`, make only changes that affect no chart version. For the other arguments, see
     `fix_text`.
     """
-    codes = {"removed-value", *(code for code in rules.rules_by_code() if code.startswith("removed-"))}
+    codes = {"removed-value", *(code for code in rules.index_rules() if code.startswith("removed-"))}
     new_text, resolved, remaining = fix_text(
         text, name, codes, others, since=since, set_elsewhere=set_elsewhere, releases=releases
     )
@@ -222,7 +223,7 @@ def migrate_text(
             resolved,
             (*remaining, *changed_defaults.summarize_unset_defaults(values.merge_sources(sources))),
         )
-    defaults = changed_defaults.find_default_changes(sources, old_user, since)
+    defaults = changed_defaults.report_default_changes(sources, old_user, since)
     return new_text, resolved, (*remaining, *defaults, *upgrade_steps.describe_upgrade_steps(old_user, since))
 
 

@@ -13,7 +13,7 @@ from typing import Any
 from chartgen import schema, values
 from chartgen.findings import Finding, Fix, KeyPath, Rejected
 from chartgen.rewrite import fix, yaml_edits
-from chartgen.rewrite.changed_defaults import find_chart_key, summarize_kept_defaults
+from chartgen.rewrite.changed_defaults import get_chart_key, summarize_kept_defaults
 from chartgen.schema import chart_versions, removed
 from chartgen.values import merging, source, tree
 from chartgen.values.source import Source
@@ -80,7 +80,7 @@ def _find_pinned_defaults(
             and tree.is_identical(value, tree.get_value(base, path))
             and not tree.has_path(lower, path)
         )
-        if is_default and (versions := chart_versions.list_affected_versions(path, value, find_chart_key(path), since)):
+        if is_default and (versions := chart_versions.list_affected_versions(path, value, get_chart_key(path), since)):
             pinned[path] = versions[-1]
     return pinned
 

@@ -48,7 +48,7 @@ def _iter_key_changes(user: Mapping[str, Any], old: str, new: str) -> Iterator[t
 def _iter_default_changes(user: Mapping[str, Any], old: str, new: str) -> Iterator[str]:
     """Yield a message for each default that the values rely on and that differs between two chart versions."""
     before, after = (merging.apply_defaults(user, chart_versions.get_default((), version)) for version in (old, new))
-    for key in changed_defaults.list_keys():
+    for key in changed_defaults.list_non_image_keys():
         is_shared = chart_versions.has_key(key, old) and chart_versions.has_key(key, new)
         if not is_shared or not chart_versions.is_in_use(key, before):
             continue

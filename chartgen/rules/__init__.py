@@ -50,27 +50,27 @@ _RULE_MODULES = (
 
 
 @cache
-def list_finding_kinds() -> Mapping[str, FindingKind]:
+def index_finding_kinds() -> Mapping[str, FindingKind]:
     """Return the kinds in `KINDS` and one kind per rule, keyed and sorted by finding code."""
     no_effect_rules = get_module_rules(unused)
     rule_kinds = [
         FindingKind(
             code, weight, "no effect" if code in no_effect_rules else "chart", " ".join((rule.__doc__ or "").split())
         )
-        for code, (weight, rule) in rules_by_code().items()
+        for code, (weight, rule) in index_rules().items()
     ]
     return {kind.code: kind for kind in sorted((*KINDS.values(), *rule_kinds))}
 
 
-def load_page(code: str) -> str:
+def load_finding_page(code: str) -> str:
     """Return the Markdown documentation of a finding code. The page of a rule includes an example."""
-    if code in rules_by_code():
+    if code in index_rules():
         return (bundled_paths.RULE_PAGES / f"{code}.md").read_text(encoding="utf-8")
-    return f"# {code}\n\n{list_finding_kinds()[code].text}\n"
+    return f"# {code}\n\n{index_finding_kinds()[code].text}\n"
 
 
 @cache
-def rules_by_code() -> dict[str, tuple[Weight, Rule]]:
+def index_rules() -> dict[str, tuple[Weight, Rule]]:
     """Return the (severity, rule) pair of every rule, by finding code."""
     return {code: entry for module in _RULE_MODULES for code, entry in get_module_rules(module).items()}
 
@@ -94,7 +94,7 @@ def check(values: Section, facts: Facts, sources: Sequence[Source]) -> RuleResul
     findings: list[Finding] = []
     reads: dict[str, frozenset[KeyPath]] = {}
     invalid_paths: set[KeyPath] = set()
-    for code in rules_by_code():
+    for code in index_rules():
         try:
             rule_findings, reads[code] = values.reads.track(partial(run_rule, code, values, facts, sources))
             findings += rule_findings
@@ -105,7 +105,7 @@ def check(values: Section, facts: Facts, sources: Sequence[Source]) -> RuleResul
 
 def run_rule(code: str, values: Section, facts: Facts, sources: Sequence[Source]) -> list[Finding]:
     """Run one rule and return its findings. Raise `InvalidValueError` if it reads a value that is marked invalid."""
-    weight, rule = rules_by_code()[code]
+    weight, rule = index_rules()[code]
     return [_make_finding(code, rule_finding, weight, sources) for rule_finding in rule(values, facts)]
 
 

@@ -9,7 +9,7 @@ from typing import Any, TypeAlias
 from chartgen import bundle, schema
 from chartgen.findings import Hint, KeyPath
 from chartgen.findings.caveats import warn_of_disruption
-from chartgen.findings.hints import REMOVED, Edit, combine_hints, remove, set_to, set_to_choice
+from chartgen.findings.hints import REMOVED, Edit, combine_hints, remove, set_to, set_to_user_choice
 from chartgen.kubernetes import auto_join, formats
 from chartgen.rules.helpers import Values, get_value, has_agent_option, has_external_config, to_int
 from chartgen.rules.plain_secrets import suggest_config_secret
@@ -537,6 +537,6 @@ def auto_join_without_namespace(values: Values, facts: Facts) -> Iterator[RuleFi
                     (path,),
                     Hint(
                         "add namespace=NAME with the servers' namespace, or namespace=default to confirm the default",
-                        set_to_choice(path, f"{text} namespace=consul").alternatives,
+                        set_to_user_choice(path, f"{text} namespace=consul").alternatives,
                     ),
                 )

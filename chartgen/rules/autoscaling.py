@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from chartgen.findings import KeyPath
-from chartgen.findings.hints import set_to_choice
+from chartgen.findings.hints import set_to_user_choice
 from chartgen.rules.helpers import Values, iter_gateways, to_int
 from chartgen.rules.rule import RuleFinding, rule
 from chartgen.schema.facts import Facts
@@ -47,7 +47,7 @@ def autoscaling_min_above_max(values: Values, facts: Facts) -> Iterator[RuleFind
         minimum, maximum = to_int(gateway[key]), to_int(gateway["maxReplicas"])
         if minimum > maximum:
             message = f"the autoscaler's minimum of {minimum} replicas exceeds its maximum of {maximum}"
-            hint = set_to_choice(paths["maxReplicas"], minimum).with_text(f"set maxReplicas to {minimum} or more")
+            hint = set_to_user_choice(paths["maxReplicas"], minimum).with_text(f"set maxReplicas to {minimum} or more")
             yield RuleFinding(message, (paths[key], paths["maxReplicas"]), hint)
 
 
@@ -68,7 +68,7 @@ def autoscaling_without_request(values: Values, facts: Facts) -> Iterator[RuleFi
             ):
                 message = f"the autoscaler will not work: the pods have no {name} request"
                 example = "128Mi" if name == "memory" else "100m"
-                hint = set_to_choice((*paths["resources"], "requests", name), example).with_text(
+                hint = set_to_user_choice((*paths["resources"], "requests", name), example).with_text(
                     f"set resources.requests.{name}, or choose a different metric"
                 )
                 yield RuleFinding(message, (paths["metrics"], paths["resources"]), hint)

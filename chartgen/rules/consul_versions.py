@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from chartgen import schema
-from chartgen.findings.hints import combine_hints, remove, set_to, set_to_choice
+from chartgen.findings.hints import combine_hints, remove, set_to, set_to_user_choice
 from chartgen.rules.helpers import Values, get_value, has_agent_option, has_external_config
 from chartgen.rules.rule import RuleFinding, rule
 from chartgen.schema.facts import Facts
@@ -108,7 +108,7 @@ def global_registry_incomplete(values: Values, facts: Facts) -> Iterator[RuleFin
         if not get_value(values, f"{_REGISTRY}.{key}") and not (has_token and key.startswith("token"))
     }
     if missing:
-        hint = combine_hints(*(set_to_choice(path, example) for path, example in missing.items())) | set_to(
+        hint = combine_hints(*(set_to_user_choice(path, example) for path, example in missing.items())) | set_to(
             enabled_path, False
         )
         yield RuleFinding(

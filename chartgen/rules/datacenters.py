@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterator
 
-from chartgen.findings.hints import remove, set_to, set_to_choice, suggest_command
+from chartgen.findings.hints import remove, set_to, set_to_user_choice, suggest_command
 from chartgen.rules.helpers import Values, get_value, has_agent_option, has_external_config
 from chartgen.rules.rule import (
     RuleFinding,
@@ -125,7 +125,7 @@ def secondary_without_replication_token(values: Values, facts: Facts) -> Iterato
         yield RuleFinding(
             "this secondary datacenter has ACLs enabled, but no replication token",
             ("global.federation.primaryDatacenter", "global.acls.replicationToken.secretName"),
-            set_to_choice("global.acls.replicationToken.secretName", "consul-federation").with_suffix(
+            set_to_user_choice("global.acls.replicationToken.secretName", "consul-federation").with_suffix(
                 " to the primary's federation secret"
             )
             & set_to("global.acls.replicationToken.secretKey", "replicationToken"),
@@ -146,9 +146,9 @@ def secondary_without_auth_method_host(values: Values, facts: Facts) -> Iterator
             "components in this secondary datacenter will not be able to log in: the primary does not have "
             "this cluster's API server URL",
             ("global.federation.primaryDatacenter", "global.federation.k8sAuthMethodHost"),
-            set_to_choice("global.federation.k8sAuthMethodHost", "https://dc2.kubernetes.example.com:6443").with_suffix(
-                " to a URL at which the primary's servers can reach this cluster's API server"
-            ),
+            set_to_user_choice(
+                "global.federation.k8sAuthMethodHost", "https://dc2.kubernetes.example.com:6443"
+            ).with_suffix(" to a URL at which the primary's servers can reach this cluster's API server"),
         )
 
 
@@ -171,7 +171,7 @@ def auth_method_host_inside_cluster(values: Values, facts: Facts) -> Iterator[Ru
             and re.search(r"//[\w.-]+\.svc(?:[.:/]|$)", str(get_value(values, path)))
         ):
             message = f"{path} is a cluster-internal name, but the servers that verify logins run outside the cluster"
-            hint = set_to_choice(path, "https://kubernetes.example.com:6443").with_suffix(
+            hint = set_to_user_choice(path, "https://kubernetes.example.com:6443").with_suffix(
                 " to the server URL from `kubectl config view --minify`, if the servers can reach it"
             )
             yield RuleFinding(message, (path,), hint)
@@ -230,7 +230,7 @@ def secondary_without_primary_gateways(values: Values, facts: Facts) -> Iterator
             yield RuleFinding(
                 "this secondary datacenter has no address for the primary datacenter",
                 ("global.federation.primaryDatacenter", "global.federation.primaryGateways"),
-                set_to_choice("global.federation.primaryGateways", ["192.0.2.10:443"]).with_suffix(
+                set_to_user_choice("global.federation.primaryGateways", ["192.0.2.10:443"]).with_suffix(
                     " to the addresses of the primary's mesh gateways, or load the federation secret through "
                     "server.extraVolumes"
                 ),
@@ -284,7 +284,7 @@ def reserved_partition_name(values: Values, facts: Facts) -> Iterator[RuleFindin
     """Consul reserves the partition names `system`, `universal`, `operator` and `root`."""
     name = values["global"]["adminPartitions"]["name"]
     if facts.non_default_partition and name in _RESERVED_NAMES:
-        hint = set_to_choice("global.adminPartitions.name", "team-a").with_suffix(" to a different name")
+        hint = set_to_user_choice("global.adminPartitions.name", "team-a").with_suffix(" to a different name")
         yield RuleFinding(f"the partition name {name} is reserved by Consul", ("global.adminPartitions.name",), hint)
 
 
@@ -293,7 +293,9 @@ def named_partition_without_external_servers(values: Values, facts: Facts) -> It
     """A cluster in a non-default admin partition runs no servers, so it must connect to external servers."""
     if facts.non_default_partition and not facts.external_servers:
         message = "a non-default admin partition requires external servers, which are disabled"
-        hint = set_to("externalServers.enabled", True) & set_to_choice("externalServers.hosts", ["consul.example.com"])
+        hint = set_to("externalServers.enabled", True) & set_to_user_choice(
+            "externalServers.hosts", ["consul.example.com"]
+        )
         yield RuleFinding(message, ("global.adminPartitions.name", "externalServers.enabled"), hint)
 
 
@@ -304,14 +306,14 @@ def vault_partition_without_role(values: Values, facts: Facts) -> Iterator[RuleF
     if facts.non_default_partition and facts.vault and facts.acls and not get_value(values, role):
         message = "Vault is enabled, but the job that creates the partition has no Vault role"
         yield RuleFinding(
-            message, ("global.secretsBackend.vault.enabled", role), set_to_choice(role, "consul-partitions")
+            message, ("global.secretsBackend.vault.enabled", role), set_to_user_choice(role, "consul-partitions")
         )
 
 
 def _check_reserved_namespace(values: Values, component: str) -> Iterator[RuleFinding]:
     path = f"{component}.consulNamespaces.consulDestinationNamespace"
     if (name := get_value(values, path)) in _RESERVED_NAMES:
-        hint = set_to_choice(path, "mesh").with_suffix(" to a different namespace")
+        hint = set_to_user_choice(path, "mesh").with_suffix(" to a different namespace")
         yield RuleFinding(f"the namespace name {name} is reserved by Consul", (path,), hint)
 
 

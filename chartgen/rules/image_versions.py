@@ -31,15 +31,15 @@ IMAGE_KEYS = (
 _VARIANT = re.compile(r"v?\d+\.\d+(?:\.\d+)?(?:-(?:alpha|beta|rc)\d*)?((?:[-.+_](?:ent|fips\d*|ubi\d*))*)")
 
 
-def find_kind_name(image: str) -> str | None:
+def find_image_kind_name(image: str) -> str | None:
     """Return an image's key in `schema/_versions.yaml`, or None if it is not a Consul image."""
     name = image_name.get_short_name(image)
     return next((key for key, kind in bundle.load_table("versions")["images"].items() if name in kind["names"]), None)
 
 
-def find_kind(image: str) -> Mapping[str, Any] | None:
+def find_image_kind(image: str) -> Mapping[str, Any] | None:
     """Return an image's entry in `schema/_versions.yaml`, or None if it is not a Consul image."""
-    kind: Mapping[str, Any] | None = bundle.load_table("versions")["images"].get(find_kind_name(image))
+    kind: Mapping[str, Any] | None = bundle.load_table("versions")["images"].get(find_image_kind_name(image))
     return kind
 
 
@@ -70,7 +70,7 @@ def infer_consul_version(image: str) -> MinorVersion:
 
     Before 2.0, the control plane and the dataplane had version numbers of their own.
     """
-    kind, version = find_kind_name(image), parse_minor_version(image_name.get_tag(image))
+    kind, version = find_image_kind_name(image), parse_minor_version(image_name.get_tag(image))
     if kind is None or version == UNKNOWN_VERSION:
         return UNKNOWN_VERSION
     if kind == "consul" or version >= (2, 0):
@@ -100,7 +100,7 @@ def is_enterprise(image: str) -> bool:
 @cache
 def find_vulnerabilities(image: str) -> Mapping[str, Mapping[str, Any]]:
     """Return the known vulnerabilities of an image by CVE ID, most severe first."""
-    kind, version = find_kind(image), parse_version(image_name.get_tag(image))
+    kind, version = find_image_kind(image), parse_version(image_name.get_tag(image))
     if kind is None or version[:2] == (0, 0):
         return {}
     vulnerabilities = {
@@ -128,7 +128,7 @@ def get_default_image(kind: Mapping[str, Any]) -> str:
 
 def find_newest_patch(image: str) -> str:
     """Return the official image for the latest known patch release with the minor version and edition of `image`."""
-    kind, tag = find_kind_name(image), image_name.get_tag(image)
+    kind, tag = find_image_kind_name(image), image_name.get_tag(image)
     kind_entry, release = (
         bundle.load_table("versions")["images"][kind],
         format_minor_version(infer_consul_version(image)),
@@ -153,7 +153,7 @@ def find_newest_patch(image: str) -> str:
 
 def find_enterprise_fix(image: str, cves: Iterable[str]) -> str:
     """Return the Enterprise patch version that fixes all `cves` in a Community Edition image, or ""."""
-    if find_kind_name(image) != "consul" or is_enterprise(image):
+    if find_image_kind_name(image) != "consul" or is_enterprise(image):
         return ""
     patch = find_newest_patch(f"hashicorp/consul-enterprise:{image_name.get_tag(image)}")
     return "" if find_vulnerabilities(patch).keys() & set(cves) else image_name.get_tag(patch)
@@ -161,7 +161,7 @@ def find_enterprise_fix(image: str, cves: Iterable[str]) -> str:
 
 def recommend_image(image: str, release: str) -> str:
     """Return the recommended replacement for a Consul image in a chart for the Consul version `release`."""
-    kind = find_kind(image)
+    kind = find_image_kind(image)
     assert kind is not None
     with consul_versions.use_consul_version(release):
         version = image_name.get_tag(get_default_image(kind))
@@ -175,7 +175,7 @@ def replace_version(image: str, version: str) -> str:
 
     If no such image is known to exist, as with the tags of other publishers, describe the version in words.
     """
-    kind = find_kind(image)
+    kind = find_image_kind(image)
     assert kind is not None
     tag = image_name.get_tag(image)
     variant = _VARIANT.fullmatch(version if tag in ("", "latest") else tag)

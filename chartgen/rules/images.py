@@ -6,7 +6,7 @@ from typing import Any
 
 from chartgen import bundle, schema
 from chartgen.findings import KeyPath, format_path
-from chartgen.findings.hints import set_to, set_to_choice
+from chartgen.findings.hints import set_to, set_to_user_choice
 from chartgen.kubernetes import image_name
 from chartgen.kubernetes.accessors import as_map
 from chartgen.rules import image_versions
@@ -30,7 +30,7 @@ def image_without_version(values: Values, facts: Facts) -> Iterator[RuleFinding]
         if reference is None or reference.digest:
             continue
         dotted_path = path if isinstance(path, str) else format_path(path)
-        pin_hint = set_to_choice(
+        pin_hint = set_to_user_choice(
             path, f"{image.removesuffix(f':{reference.tag}')}:{consul_versions.get_current_version().version}"
         )
         if reference.tag in ("", "latest"):
@@ -40,7 +40,7 @@ def image_without_version(values: Values, facts: Facts) -> Iterator[RuleFinding]
                 pin_hint.with_text("add a version tag or a digest"),
             )
         elif reference.is_floating or (
-            image_versions.find_kind(image) is not None and re.fullmatch(r"v?\d+\.\d+(-[a-z]+)?", reference.tag)
+            image_versions.find_image_kind(image) is not None and re.fullmatch(r"v?\d+\.\d+(-[a-z]+)?", reference.tag)
         ):
             message = f"{dotted_path} is not pinned to an exact version: the tag {reference.tag} is mutable"
             yield RuleFinding(message, (path,), pin_hint.with_text("use the full version, or add a digest"))
@@ -62,7 +62,7 @@ def _find_mismatched_images(values: Values) -> dict[str, str]:
     chart, mismatched = parse_minor_version(consul_versions.get_current_version().name), {}
     for path in IMAGE_KEYS:
         image = str(get_value(values, path))
-        kind, version = image_versions.find_kind(image), infer_consul_version(image)
+        kind, version = image_versions.find_image_kind(image), infer_consul_version(image)
         if kind is None or version in (image_versions.UNKNOWN_VERSION, chart):
             continue
         if version < chart or not image_versions.find_vulnerabilities(image_versions.get_default_image(kind)):
@@ -75,7 +75,7 @@ def _is_legacy_control_plane(image: str) -> bool:
     if re.match(r"((index\.)?docker\.io/)?hashicorp/consul-k8s([:@]|$)", image):
         # this repository has no newer image, whatever the tag says
         return True
-    is_control_plane = image_versions.find_kind_name(image) == "control_plane"
+    is_control_plane = image_versions.find_image_kind_name(image) == "control_plane"
     return is_control_plane and image_versions.UNKNOWN_VERSION < parse_minor_version(image_name.get_tag(image)) < (
         0,
         33,
@@ -113,14 +113,14 @@ def images_of_other_releases(values: Values, facts: Facts) -> Iterator[RuleFindi
         return
     versions = bundle.load_table("versions")
     described = (
-        f"{versions['images'][image_versions.find_kind_name(image)]['what']} {image_name.get_tag(image)}"
+        f"{versions['images'][image_versions.find_image_kind_name(image)]['what']} {image_name.get_tag(image)}"
         for image in images.values()
     )
     chart_version = consul_versions.get_current_version().name
     message = f"the chart is built for Consul {chart_version}, but these images belong to other versions: "
     message += ", ".join(dict.fromkeys(described))
     first_dataplane_version = versions["dataplanes_since"]
-    agents = (image for image in images.values() if image_versions.find_kind_name(image) == "consul")
+    agents = (image for image in images.values() if image_versions.find_image_kind_name(image) == "consul")
     if facts.connect_inject and any(
         infer_consul_version(image) < parse_minor_version(first_dataplane_version) for image in agents
     ):
@@ -173,7 +173,7 @@ def _find_eol_version(values: Values, agents: Sequence[str]) -> str:
     versions += [
         ".".join(map(str, parse_minor_version(image_name.get_tag(image))))
         for image in images
-        if image_versions.find_kind(image)
+        if image_versions.find_image_kind(image)
     ]
     return next((release for release in versions if release in bundle.load_table("versions")["end_of_life"]), "")
 
@@ -183,7 +183,7 @@ def injector_of_newer_release(values: Values, facts: Facts) -> Iterator[RuleFind
     """An injector that is newer than the chart needs CRDs and RBAC permissions that the chart lacks, and will exit."""
     path = "connectInject.image" if values["connectInject"]["image"] else "global.imageK8S"
     image = str(get_value(values, path))
-    is_control_plane = image_versions.find_kind_name(image) == "control_plane"
+    is_control_plane = image_versions.find_image_kind_name(image) == "control_plane"
     if (
         facts.connect_inject
         and is_control_plane
@@ -235,7 +235,7 @@ def enterprise_setting_with_community_image(values: Values, facts: Facts) -> Ite
     ):
         if is_enabled:
             message = f"{subject} Consul Enterprise, but the servers run Community Edition"
-            hint = set_to_choice(image_path, enterprise_image).with_suffix(
+            hint = set_to_user_choice(image_path, enterprise_image).with_suffix(
                 f" to an Enterprise image, such as {enterprise_image}"
             )
             yield RuleFinding(message, (path, image_path), hint)
@@ -255,7 +255,7 @@ def enterprise_image_without_license(values: Values, facts: Facts) -> Iterator[R
     ):
         name, key = "global.enterpriseLicense.secretName", "global.enterpriseLicense.secretKey"
         image_path = "server.image" if values["server"]["image"] else "global.image"
-        hint = (set_to_choice(name, "consul-license") & set_to_choice(key, "key")).with_text(
+        hint = (set_to_user_choice(name, "consul-license") & set_to_user_choice(key, "key")).with_text(
             f"set {name} and secretKey"
         )
         yield RuleFinding("the servers run Consul Enterprise, but no license is set", (image_path, name), hint)

@@ -6,7 +6,7 @@ from typing import Any, TypeAlias
 
 from chartgen import schema
 from chartgen.findings import Hint, KeyPath, format_path
-from chartgen.findings.hints import remove, set_to, set_to_choice
+from chartgen.findings.hints import remove, set_to, set_to_user_choice
 from chartgen.kubernetes.accessors import as_map
 from chartgen.kubernetes.formats import parse_quantity
 from chartgen.rules.helpers import Values, get_value, iter_ingress_services, to_int
@@ -100,7 +100,7 @@ def memory_without_unit(values: Values, facts: Facts) -> Iterator[RuleFinding]:
             size = parse_quantity(memory)
             if size is not None and 0 < size < _MIB:
                 message = f"{format_path((*path, kind, 'memory'))} is less than 1 MiB"
-                hint = set_to_choice((*path, kind, "memory"), _guess_memory_quantity(memory)).with_text(
+                hint = set_to_user_choice((*path, kind, "memory"), _guess_memory_quantity(memory)).with_text(
                     f"use {_guess_memory_quantity(memory)}"
                 )
                 yield RuleFinding(message, ((*path, kind, "memory"),), hint)
@@ -179,7 +179,7 @@ def node_port_repeated(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     for path, number, service_type in node_ports:
         if service_type != "ClusterIP" and number in taken:
             free_port = next(port for port in _NODE_PORTS if port not in [other for _, other, _ in node_ports])
-            hint = set_to_choice(path, free_port).with_text("choose a different port")
+            hint = set_to_user_choice(path, free_port).with_text("choose a different port")
             if path == taken[number]:
                 hint = Hint("several gateways inherit this port; give each gateway its own service.ports")
             yield RuleFinding(f"node port {number} is used twice", (path, taken[number]), hint)
@@ -194,7 +194,7 @@ def node_port_out_of_range(values: Values, facts: Facts) -> Iterator[RuleFinding
         if isinstance(number, int) and number not in _NODE_PORTS:
             # gateways advertise their node port, so it must be fixed
             is_needed = path[0] in ("meshGateway", "ingressGateways")
-            hint = set_to_choice(path, _NODE_PORTS[number % len(_NODE_PORTS)]).with_text(
+            hint = set_to_user_choice(path, _NODE_PORTS[number % len(_NODE_PORTS)]).with_text(
                 "use a port from 30000 to 32767"
             )
             if not is_needed:
@@ -361,7 +361,7 @@ def name_read_as_number(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     is_string = isinstance(helm_scalar.parse_plain_scalar(names.truncate_name(name)), str)
     if not is_string and isinstance(affinity, str) and re.search(_UNQUOTED_CHART_NAME, affinity):
         message = f"server.affinity contains nameOverride without quotes, and YAML does not parse {name} as a string"
-        hint = set_to_choice("nameOverride", f"consul-{name}").with_text(
+        hint = set_to_user_choice("nameOverride", f"consul-{name}").with_text(
             f"choose a different name, such as consul-{name}"
         )
         yield RuleFinding(

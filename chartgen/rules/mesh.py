@@ -6,7 +6,7 @@ from typing import Any
 
 from chartgen import bundle, schema
 from chartgen.findings import Hint, KeyPath
-from chartgen.findings.hints import combine_hints, enable, remove, set_to, set_to_choice
+from chartgen.findings.hints import combine_hints, enable, remove, set_to, set_to_user_choice
 from chartgen.rules.helpers import Values, filter_disabled, get_value, iter_gateways, iter_ingress_services, to_int
 from chartgen.rules.rule import RuleFinding, report_missing_dependency, rule
 from chartgen.schema import consul_versions
@@ -128,7 +128,7 @@ def mesh_wan_static_without_address(values: Values, facts: Facts) -> Iterator[Ru
     is_used = facts.mesh_gateway or values["connectInject"]["enabled"]
     if is_used and wan["source"] == "Static" and wan["static"] == "":
         message = "the mesh gateway's WAN address source is Static, but no address is set"
-        hint = set_to_choice("meshGateway.wanAddress.static", "203.0.113.10")
+        hint = set_to_user_choice("meshGateway.wanAddress.static", "203.0.113.10")
         yield RuleFinding(message, ("meshGateway.wanAddress.source", "meshGateway.wanAddress.static"), hint)
 
 
@@ -149,7 +149,7 @@ def mesh_wan_service_nodeport_unset(values: Values, facts: Facts) -> Iterator[Ru
     if advertises_service and gateway["service"]["type"] == "NodePort" and not gateway["service"]["nodePort"]:
         port = "meshGateway.service.nodePort"
         message = "the mesh gateway advertises its node port, but no node port is set"
-        yield RuleFinding(message, ("meshGateway.service.type", port), set_to_choice(port, 30443))
+        yield RuleFinding(message, ("meshGateway.service.type", port), set_to_user_choice(port, 30443))
 
 
 @rule("invalid")
@@ -163,7 +163,9 @@ def _check_gateway_names(values: Values, key: str) -> Iterator[RuleFinding]:
     seen: dict[Any, KeyPath] = {}
     for path, gateway in iter_gateways(values, key):
         name = gateway.get("name")
-        hint = set_to_choice((*path, "name"), f"gateway-{path[-1]}").with_text("give each gateway a different name")
+        hint = set_to_user_choice((*path, "name"), f"gateway-{path[-1]}").with_text(
+            "give each gateway a different name"
+        )
         if not name:
             yield RuleFinding("the gateway has no name", (path,), hint)
         elif name in seen:
@@ -192,7 +194,7 @@ def terminating_name_taken_by_ingress(values: Values, facts: Facts) -> Iterator[
     for path, gateway in iter_gateways(values, "terminatingGateways") if facts.terminating_gateways else ():
         name, name_path = gateway.get("name"), (*path, "name")
         if name and name in ingress_paths:
-            hint = set_to_choice(name_path, f"{name}-out").with_text("rename one of them")
+            hint = set_to_user_choice(name_path, f"{name}-out").with_text("rename one of them")
             yield RuleFinding(
                 f"the name {name} is already used by an ingress gateway",
                 (name_path, (*ingress_paths[name], "name")),
@@ -207,7 +209,7 @@ def gateway_name_collides_with_component(values: Values, facts: Facts) -> Iterat
         for path, gateway in iter_gateways(values, key) if facts.is_enabled(key) else ():
             name, name_path = gateway.get("name"), (*path, "name")
             if name in bundle.load_table("object_names"):
-                hint = set_to_choice(name_path, f"{name}-gateway").with_text("choose a different name")
+                hint = set_to_user_choice(name_path, f"{name}-gateway").with_text("choose a different name")
                 yield RuleFinding(f"the name {name} is reserved for a chart component", (name_path,), hint)
 
 
@@ -227,14 +229,14 @@ def ingress_ports(values: Values, facts: Facts) -> Iterator[RuleFinding]:
         port_key, ports = "nodePort" if service.type == "NodePort" else "port", service.ports
         ports_path = (*service.gateway, "service", "ports")
         if not ports:
-            hint = set_to_choice(
+            hint = set_to_user_choice(
                 ports_path, [{"port": _EXAMPLE_PORTS["port"], port_key: _EXAMPLE_PORTS[port_key]}]
             ).with_suffix(" to at least one port")
             yield RuleFinding(
                 f"ingress gateway {service.name} has no ports", (service.ports_path, service.gateway), hint
             )
         elif not (ports[0] or {}).get(port_key):
-            hint = set_to_choice(ports_path, _fill_example_port(ports, 0, port_key)).with_suffix(
+            hint = set_to_user_choice(ports_path, _fill_example_port(ports, 0, port_key)).with_suffix(
                 f" to a list whose first entry has a {port_key}, which the gateway advertises"
             )
             message = f"the first port of ingress gateway {service.name} has no {port_key}"
@@ -247,9 +249,9 @@ def ingress_later_port_unset(values: Values, facts: Facts) -> Iterator[RuleFindi
     for service in iter_ingress_services(values) if facts.ingress_gateways else ():
         for position, port in enumerate(service.ports):
             if position and not (port or {}).get("port"):
-                hint = set_to_choice(service.ports_path, _fill_example_port(service.ports, position, "port")).with_text(
-                    "set port"
-                )
+                hint = set_to_user_choice(
+                    service.ports_path, _fill_example_port(service.ports, position, "port")
+                ).with_text("set port")
                 message = f"a port of ingress gateway {service.name} has no port number"
                 yield RuleFinding(message, ((*service.ports_path, position),), hint)
 
@@ -258,7 +260,7 @@ def ingress_later_port_unset(values: Values, facts: Facts) -> Iterator[RuleFindi
 def collector_without_image(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The telemetry collector requires an image, and does not fall back to a global one."""
     if facts.telemetry_collector and not values["telemetryCollector"]["image"]:
-        hint = set_to_choice("telemetryCollector.image", schema.load_defaults()["telemetryCollector"]["image"])
+        hint = set_to_user_choice("telemetryCollector.image", schema.load_defaults()["telemetryCollector"]["image"])
         yield RuleFinding("the telemetry collector has no image", ("telemetryCollector.image",), hint, "an image")
 
 
@@ -347,7 +349,7 @@ def datadog_image_without_tag(values: Values, facts: Facts) -> Iterator[RuleFind
     """The Datadog integration requires a tag on `global.image`, which it reports as the service version."""
     if facts.server and values["global"]["metrics"]["datadog"]["enabled"] and ":" not in str(values["global"]["image"]):
         message = "global.image has no tag, which Datadog needs as the service version"
-        hint = set_to_choice(
+        hint = set_to_user_choice(
             "global.image", f"{values['global']['image']}:{consul_versions.get_current_version().version}"
         ).with_text("add a tag to global.image")
         yield RuleFinding(message, ("global.image", "global.metrics.datadog.enabled"), hint)
@@ -361,7 +363,7 @@ def injector_replicas_none(values: Values, facts: Facts) -> Iterator[RuleFinding
     """
     path, inject = "connectInject.replicas", values["connectInject"]
     if facts.connect_inject and inject["replicas"] is not None and to_int(inject["replicas"]) < 1:
-        hint = set_to_choice(path, 1).with_suffix(" to 1 or more") | set_to("connectInject.enabled", False)
+        hint = set_to_user_choice(path, 1).with_suffix(" to 1 or more") | set_to("connectInject.enabled", False)
         is_stopped = not inject["disruptionBudget"]["enabled"]
         yield RuleFinding("the injector is enabled, but has no replicas", (path,), hint, is_uncertain=is_stopped)
 
@@ -403,7 +405,7 @@ def ui_ingress_without_hosts(values: Values, facts: Facts) -> Iterator[RuleFindi
         yield RuleFinding(
             "the UI Ingress has no hosts, so Kubernetes will reject it",
             ("ui.ingress.enabled", "ui.ingress.hosts"),
-            set_to_choice("ui.ingress.hosts", [{"host": "consul.example.com"}]).with_text(
+            set_to_user_choice("ui.ingress.hosts", [{"host": "consul.example.com"}]).with_text(
                 "list the hosts in ui.ingress.hosts"
             ),
         )
@@ -456,7 +458,7 @@ def mesh_gateway_advertises_closed_port(values: Values, facts: Facts) -> Iterato
         actual, hint = f"port {open_ports[0]}", set_to(path, open_ports[0])
     else:
         actual = "a random node port"
-        hint = (set_to_choice(node_port, 30443) & set_to_choice(path, 30443)).with_suffix(
+        hint = (set_to_user_choice(node_port, 30443) & set_to_user_choice(path, 30443)).with_suffix(
             " to the same port, such as 30443"
         )
     message = f"the mesh gateway advertises port {advertised} on its node, but is exposed on {actual}"
@@ -590,10 +592,10 @@ def sidecar_listeners_on_one_port(values: Values, facts: Facts) -> Iterator[Rule
             continue
         free_port = next(number for number in count(port + 1) if number not in _SIDECAR_PORTS and number not in used)
         if port in _SIDECAR_PORTS:
-            hint = set_to_choice(path, free_port).with_text("choose a free port")
+            hint = set_to_user_choice(path, free_port).with_text("choose a free port")
             message = f"sidecars already use port {port} {_SIDECAR_PORTS[port]}"
             yield RuleFinding(message, (path,), hint, is_uncertain=port not in _ALWAYS_USED_PORTS)
         elif port in taken:
-            hint = set_to_choice(path, free_port).with_text("choose two different ports")
+            hint = set_to_user_choice(path, free_port).with_text("choose two different ports")
             yield RuleFinding(f"two sidecar listeners use port {port}", (path, taken[port]), hint)
         taken.setdefault(port, path)

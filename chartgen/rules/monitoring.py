@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from chartgen.findings.hints import combine_hints, enable, set_to, set_to_choice
+from chartgen.findings.hints import combine_hints, enable, set_to, set_to_user_choice
 from chartgen.rules.helpers import Values
 from chartgen.rules.rule import RuleFinding, rule
 from chartgen.schema.facts import Facts
@@ -42,7 +42,7 @@ def pod_monitors_without_token(values: Values, facts: Facts) -> Iterator[RuleFin
         yield RuleFinding(
             "with ACLs enabled, Prometheus needs a token to scrape servers and client agents",
             (f"{_MONITORS}.tokenSecret.secretName", "global.acls.manageSystemACLs", f"{_MONITORS}.enabled"),
-            set_to_choice(f"{_MONITORS}.tokenSecret.secretName", "prometheus-token").with_suffix(
+            set_to_user_choice(f"{_MONITORS}.tokenSecret.secretName", "prometheus-token").with_suffix(
                 " to a Secret with a token that has agent:read"
             ),
         )
@@ -56,7 +56,7 @@ def pod_monitors_without_ca(values: Values, facts: Facts) -> Iterator[RuleFindin
         yield RuleFinding(
             "Prometheus cannot verify the server certificates, because the CA is in Vault",
             (f"{_MONITORS}.caSecret.secretName", "global.secretsBackend.vault.enabled", f"{_MONITORS}.enabled"),
-            set_to_choice(f"{_MONITORS}.caSecret.secretName", "consul-ca").with_suffix(
+            set_to_user_choice(f"{_MONITORS}.caSecret.secretName", "consul-ca").with_suffix(
                 " to a Secret with the CA certificate"
             ),
         )

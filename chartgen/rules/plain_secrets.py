@@ -6,7 +6,7 @@ from typing import Any
 
 from chartgen import values
 from chartgen.findings import Finding, Hint, KeyPath, format_path
-from chartgen.findings.hints import remove, set_to, set_to_choice
+from chartgen.findings.hints import remove, set_to, set_to_user_choice
 from chartgen.secrets.redact import is_redacted
 from chartgen.secrets.search import find_secrets
 from chartgen.values import MergedValues, tree
@@ -104,8 +104,8 @@ def _suggest_move(user: Mapping[str, Any], path: KeyPath) -> Hint | str:
         if reference in map(format_path, tree.iter_ancestors(path)):
             edits = (
                 remove(path)
-                & set_to_choice(f"{reference}.secretName", _EXAMPLE_SECRET_NAME)
-                & set_to_choice(f"{reference}.secretKey", "key")
+                & set_to_user_choice(f"{reference}.secretName", _EXAMPLE_SECRET_NAME)
+                & set_to_user_choice(f"{reference}.secretKey", "key")
             )
             return edits.with_text(f"move it to a Secret, and reference it with {reference}.secretName and secretKey")
     return "move it to a Secret, and reference it from `pods.<workload>.env` or `pods.<workload>.volumes`"

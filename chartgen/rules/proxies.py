@@ -5,7 +5,7 @@ from ipaddress import ip_address, ip_network
 from typing import Any, NamedTuple
 
 from chartgen.findings import Hint, KeyPath
-from chartgen.findings.hints import set_to_choice
+from chartgen.findings.hints import set_to_user_choice
 from chartgen.rules.helpers import Values
 from chartgen.rules.rule import RuleFinding, rule
 from chartgen.schema.facts import Facts
@@ -61,10 +61,10 @@ def _suggest_no_proxy(values: Values, proxy_path: KeyPath, no_proxy_paths: list[
     """Return a hint to update the existing `NO_PROXY`, or else to add it next to the proxy variable."""
     path = no_proxy_paths[-1] if no_proxy_paths else (*proxy_path[:-1], "NO_PROXY")
     if path[0] != "pods":
-        return set_to_choice(path, _EXAMPLE_NO_PROXY)
+        return set_to_user_choice(path, _EXAMPLE_NO_PROXY)
     if no_proxy_paths:
-        return set_to_choice((*path, "value"), _EXAMPLE_NO_PROXY)
-    return set_to_choice(
+        return set_to_user_choice((*path, "value"), _EXAMPLE_NO_PROXY)
+    return set_to_user_choice(
         path[:-1], [*tree.get_value(values, path[:-1]), {"name": "NO_PROXY", "value": _EXAMPLE_NO_PROXY}]
     )
 

@@ -5,7 +5,7 @@ from types import ModuleType
 from typing import Literal, NamedTuple
 
 from chartgen.findings import Hint, KeyPath
-from chartgen.findings.hints import combine_hints, set_to, set_to_choice
+from chartgen.findings.hints import combine_hints, set_to, set_to_user_choice
 from chartgen.findings.kinds import Weight
 from chartgen.rules.helpers import Values, filter_disabled, get_value
 from chartgen.schema.facts import Facts
@@ -78,7 +78,7 @@ def suggest_tls_prerequisites(values: Values, facts: Facts) -> list[Hint]:
         needed |= {"server.serverCert.secretName": "pki/issue/consul-server"} if facts.server else {}
     elif facts.external_servers and not facts.system_roots:
         needed = {"global.tls.caCert.secretName": "consul-ca"}
-    missing = [set_to_choice(path, example) for path, example in needed.items() if not get_value(values, path)]
+    missing = [set_to_user_choice(path, example) for path, example in needed.items() if not get_value(values, path)]
     return [
         *missing,
         *(suggest_enabling(values, "global.tls.enableAutoEncrypt") if facts.vault and facts.client else ()),
@@ -91,4 +91,4 @@ def check_secret_reference(values: Values, section: str, subject: str) -> Iterat
     missing = [path for path in paths if not get_value(values, path)]
     if len(missing) == 1:
         message = f"the Secret reference for {subject} is incomplete: {missing[0]} is not set"
-        yield RuleFinding(message, paths, set_to_choice(missing[0], "consul").with_suffix(" as well"))
+        yield RuleFinding(message, paths, set_to_user_choice(missing[0], "consul").with_suffix(" as well"))

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from chartgen.findings import Hint
-from chartgen.findings.hints import combine_hints, remove, set_to, set_to_choice
+from chartgen.findings.hints import combine_hints, remove, set_to, set_to_user_choice
 from chartgen.rules.helpers import Values, get_value, has_agent_option
 from chartgen.rules.rule import (
     RuleFinding,
@@ -69,17 +69,21 @@ def vault_acls_without_token_source(values: Values, facts: Facts) -> Iterator[Ru
         yield RuleFinding(
             "Vault is enabled, but the ACL bootstrap token has no Vault path",
             (f"{_VAULT}.enabled", "global.acls.bootstrapToken.secretName"),
-            set_to_choice("global.acls.bootstrapToken.secretName", "consul/data/secret/bootstrap").with_suffix(
+            set_to_user_choice("global.acls.bootstrapToken.secretName", "consul/data/secret/bootstrap").with_suffix(
                 " to a Vault path"
             )
-            & set_to_choice("global.acls.bootstrapToken.secretKey", "token").with_suffix(" to the key at that path"),
+            & set_to_user_choice("global.acls.bootstrapToken.secretKey", "token").with_suffix(
+                " to the key at that path"
+            ),
         )
 
 
 def _check_vault_role(values: Values, role: str, subject: str) -> Iterator[RuleFinding]:
     if not get_value(values, f"{_VAULT}.{role}"):
         message = f"Vault is enabled, but no Vault role is set for {subject}"
-        hint = set_to_choice(f"{_VAULT}.{role}", "consul").with_suffix(" to a role in Vault's Kubernetes auth method")
+        hint = set_to_user_choice(f"{_VAULT}.{role}", "consul").with_suffix(
+            " to a role in Vault's Kubernetes auth method"
+        )
         yield RuleFinding(message, (f"{_VAULT}.enabled", f"{_VAULT}.{role}"), hint)
 
 
@@ -143,7 +147,7 @@ def vault_tls_without_ca_path(values: Values, facts: Facts) -> Iterator[RuleFind
         and not values["global"]["tls"]["caCert"]["secretName"]
     ):
         message = "Vault is enabled, but the CA certificate has no Vault path"
-        hint = set_to_choice("global.tls.caCert.secretName", "pki/cert/ca").with_suffix(
+        hint = set_to_user_choice("global.tls.caCert.secretName", "pki/cert/ca").with_suffix(
             " to a Vault path, such as pki/cert/ca"
         )
         yield RuleFinding(message, (f"{_VAULT}.enabled", "global.tls.caCert.secretName"), hint)
@@ -165,7 +169,7 @@ def vault_tls_without_server_cert(values: Values, facts: Facts) -> Iterator[Rule
         and not has_own_certificate
     ):
         message = "Vault is enabled, but the server certificate has no Vault path"
-        hint = set_to_choice("server.serverCert.secretName", "pki/issue/consul-server").with_suffix(
+        hint = set_to_user_choice("server.serverCert.secretName", "pki/issue/consul-server").with_suffix(
             " to a Vault path, such as pki/issue/consul-server"
         )
         yield RuleFinding(message, (f"{_VAULT}.enabled", "server.serverCert.secretName"), hint)
@@ -190,7 +194,7 @@ def vault_webhook_certs_partly_given(values: Values, facts: Facts) -> Iterator[R
         yield RuleFinding(
             "the Vault configuration for the injector's webhook certificate is incomplete",
             tuple(paths),
-            combine_hints(*(set_to_choice(path, "consul") for path in missing))
+            combine_hints(*(set_to_user_choice(path, "consul") for path in missing))
             | combine_hints(*(remove(path) for path in paths if path not in missing)),
         )
 
@@ -205,7 +209,7 @@ def vault_connect_ca_half_given(values: Values, facts: Facts) -> Iterator[RuleFi
     paths = [f"{section}.{key}" for key in ("address", "rootPKIPath", "intermediatePKIPath")]
     examples = ("https://vault.vault.svc:8200", "connect_root", "dc1/connect_inter")
     missing = [
-        set_to_choice(path, example)
+        set_to_user_choice(path, example)
         for path, example in zip(paths, examples, strict=True)
         if not get_value(values, path)
     ]
@@ -261,8 +265,8 @@ def gossip_generated_under_vault(values: Values, facts: Facts) -> Iterator[RuleF
     if facts.vault and values["global"]["gossipEncryption"]["autoGenerate"]:
         use_vault_key = (
             remove("global.gossipEncryption.autoGenerate")
-            & set_to_choice("global.gossipEncryption.secretName", "consul/data/secret/gossip")
-            & set_to_choice("global.gossipEncryption.secretKey", "key")
+            & set_to_user_choice("global.gossipEncryption.secretName", "consul/data/secret/gossip")
+            & set_to_user_choice("global.gossipEncryption.secretKey", "key")
         )
         message = "autoGenerate stores the gossip key in a Kubernetes Secret, but the agents read it from Vault"
         hint = Hint(
@@ -283,8 +287,8 @@ def ca_cert_without_ca_key(values: Values, facts: Facts) -> Iterator[RuleFinding
         yield RuleFinding(
             "the CA certificate is set without its key, so the server certificate will be signed by a different CA",
             ("global.tls.caCert.secretName", "global.tls.caKey.secretName"),
-            set_to_choice("global.tls.caKey.secretName", "consul-ca-key")
-            | set_to_choice("server.serverCert.secretName", "consul-server").with_suffix(
+            set_to_user_choice("global.tls.caKey.secretName", "consul-ca-key")
+            | set_to_user_choice("server.serverCert.secretName", "consul-server").with_suffix(
                 " to a certificate signed by that CA"
             ),
             # the Secret's name contains the release name, which is unknown until install time

@@ -7,13 +7,13 @@ from ipaddress import ip_address
 
 from chartgen import schema
 from chartgen.findings import Hint
-from chartgen.findings.hints import Edit, combine_hints, remove, set_to, set_to_choice
+from chartgen.findings.hints import Edit, combine_hints, remove, set_to, set_to_user_choice
 from chartgen.rules.helpers import Values, get_value, has_agent_option, has_external_config, to_int
 from chartgen.rules.rule import RuleFinding, check_secret_reference, report_missing_dependency, rule
 from chartgen.schema.facts import Facts
 
-_HOSTS_HINT = set_to_choice("externalServers.hosts", ["consul.example.com"])
-_CA_HINT = set_to_choice("global.tls.caCert.secretName", "consul-ca")
+_HOSTS_HINT = set_to_user_choice("externalServers.hosts", ["consul.example.com"])
+_CA_HINT = set_to_user_choice("global.tls.caCert.secretName", "consul-ca")
 _SERVER_NAME = "externalServers.tlsServerName"
 _AUTOLOAD = "global.enterpriseLicense.enableLicenseAutoload"
 _NO_HOSTS_FINDING = RuleFinding(
@@ -75,7 +75,7 @@ def server_replicas_none(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     bootstrap_expect = to_int(values["server"]["bootstrapExpect"])
     if facts.server and to_int(values["server"]["replicas"]) < 1:
         path = "server.replicas"
-        hint = set_to_choice(path, 3).with_suffix(" to 1, 3 or 5")
+        hint = set_to_user_choice(path, 3).with_suffix(" to 1, 3 or 5")
         if bootstrap_expect > 0:
             hint = set_to(path, bootstrap_expect).with_suffix(" to start them again")
         yield RuleFinding("servers are enabled, but have no replicas", (path,), hint, is_uncertain=bootstrap_expect > 0)
@@ -260,7 +260,7 @@ def external_hosts_only_first(values: Values, facts: Facts) -> Iterator[RuleFind
     """
     hosts = values["externalServers"]["hosts"] if facts.external_servers else None
     if hosts and len(hosts) > 1:
-        hint = set_to_choice("externalServers.hosts", ["consul.example.com"]).with_suffix(
+        hint = set_to_user_choice("externalServers.hosts", ["consul.example.com"]).with_suffix(
             " to one DNS name for all servers"
         )
         if all(map(_is_ip_address, hosts)):
@@ -327,7 +327,7 @@ def outside_agents_without_ca_key(values: Values, facts: Facts) -> Iterator[Rule
         tls = values["global"]["tls"]
         ca_hints = [] if tls["caCert"]["secretName"] else [_CA_HINT]
         key_hints = (
-            [] if tls["caKey"]["secretName"] else [set_to_choice("global.tls.caKey.secretName", "consul-ca-key")]
+            [] if tls["caKey"]["secretName"] else [set_to_user_choice("global.tls.caKey.secretName", "consul-ca-key")]
         )
         yield RuleFinding(
             "client agents sign their own certificates, which requires both the CA certificate and the CA key",
@@ -416,7 +416,7 @@ def client_agents_without_servers(values: Values, facts: Facts) -> Iterator[Rule
     has_servers = facts.server or facts.external_servers or values["client"]["join"]
     if facts.client and not has_servers and not has_agent_option(values, "client", "retry_join"):
         message = "client agents are enabled, but have no servers to join"
-        hint = set_to_choice("client.join", ["consul.example.com"]).with_suffix(
+        hint = set_to_user_choice("client.join", ["consul.example.com"]).with_suffix(
             " to server addresses or a cloud auto-join string (provider=...)"
         )
         yield RuleFinding(
@@ -437,9 +437,9 @@ def agents_without_login(values: Values, facts: Facts) -> Iterator[RuleFinding]:
             ("client.enabled", "global.acls.manageSystemACLs", "externalServers.enabled"),
             (
                 set_to("externalServers.enabled", True)
-                & set_to_choice("externalServers.hosts", ["consul-server.consul.svc"])
-                & set_to_choice("global.acls.bootstrapToken.secretName", "consul-bootstrap-acl-token")
-                & set_to_choice("global.acls.bootstrapToken.secretKey", "token")
+                & set_to_user_choice("externalServers.hosts", ["consul-server.consul.svc"])
+                & set_to_user_choice("global.acls.bootstrapToken.secretName", "consul-bootstrap-acl-token")
+                & set_to_user_choice("global.acls.bootstrapToken.secretKey", "token")
             ).with_text(
                 "set externalServers.enabled: true, externalServers.hosts to the address of the servers, and "
                 "global.acls.bootstrapToken to a Secret with their bootstrap token"
@@ -457,8 +457,8 @@ def agents_with_own_gossip_key(values: Values, facts: Facts) -> Iterator[RuleFin
         message = "the client agents will get a newly generated gossip key that the servers do not have"
         hint = (
             remove(path)
-            & set_to_choice("global.gossipEncryption.secretName", "consul-gossip-encryption-key")
-            & set_to_choice("global.gossipEncryption.secretKey", "key")
+            & set_to_user_choice("global.gossipEncryption.secretName", "consul-gossip-encryption-key")
+            & set_to_user_choice("global.gossipEncryption.secretKey", "key")
         ).with_text(
             "copy the servers' gossip key Secret into the agents' namespace, and reference it with "
             "global.gossipEncryption.secretName and secretKey instead"
@@ -475,7 +475,7 @@ def stagger_of_start_reversed(values: Values, facts: Facts) -> Iterator[RuleFind
         yield RuleFinding(
             f"minSeconds ({stagger['minSeconds']}) exceeds maxSeconds ({stagger['maxSeconds']})",
             ("client.aclInit.startupStagger.minSeconds", "client.aclInit.startupStagger.maxSeconds"),
-            set_to_choice("client.aclInit.startupStagger.maxSeconds", stagger["minSeconds"]).with_suffix(
+            set_to_user_choice("client.aclInit.startupStagger.maxSeconds", stagger["minSeconds"]).with_suffix(
                 f" to at least {stagger['minSeconds']}"
             ),
         )

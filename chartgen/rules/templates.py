@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator
 
 from chartgen.findings import KeyPath, format_path
-from chartgen.findings.hints import set_to_choice
+from chartgen.findings.hints import set_to_user_choice
 from chartgen.rules.helpers import Values, get_value
 from chartgen.rules.rule import RuleFinding, rule
 from chartgen.schema import templated
@@ -54,7 +54,7 @@ def dashboard_url_unknown_placeholder(values: Values, facts: Facts) -> Iterator[
         message = (
             f"the Consul UI will not substitute {', '.join(dict.fromkeys(occurrence[0] for occurrence in unknown))}"
         )
-        hint = set_to_choice(path, "https://grafana.example.com/?service={{Service.Name}}").with_text(
+        hint = set_to_user_choice(path, "https://grafana.example.com/?service={{Service.Name}}").with_text(
             "use {{Service.Name}}, {{Service.Namespace}}, {{Service.Partition}} or {{Datacenter}}; Helm does "
             "not render templates in this value"
         )
@@ -67,7 +67,7 @@ def _list_templated_values(facts: Facts) -> list[tuple[KeyPath, str]]:
 
 def _check_templates(facts: Facts, kind: str, pattern: str) -> Iterator[RuleFinding]:
     for path, text in facts.memoize(_list_templated_values):
-        if try_replace_name_actions(text) is not None or not templated.is_used(path, facts):
+        if try_replace_name_actions(text) is not None or not templated.is_value_used(path, facts):
             continue
         # imported lazily: few values contain templates, and the evaluator is a fifth of what a check would load
         from chartgen.validation.template_errors import find_template_errors

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from chartgen import schema
 from chartgen.findings import KeyPath
 from chartgen.findings.caveats import warn_of_disruption
-from chartgen.findings.hints import enable, remove, set_to, set_to_choice
+from chartgen.findings.hints import enable, remove, set_to, set_to_user_choice
 from chartgen.rules.helpers import Values, get_value, iter_gateways
 from chartgen.rules.rule import RuleFinding, report_missing_dependency, rule
 from chartgen.schema.facts import Facts
@@ -212,7 +212,7 @@ def request_limits_without_rates(values: Values, facts: Facts) -> Iterator[RuleF
     is_enabled = facts.server and limits["mode"] in ("permissive", "enforce")
     if is_enabled and limits["readRate"] == limits["writeRate"] == -1:
         mode, read, write = (f"server.limits.requestLimits.{key}" for key in ("mode", "readRate", "writeRate"))
-        hint = (set_to_choice(read, 500) & set_to_choice(write, 100)).with_text("set readRate and writeRate")
+        hint = (set_to_user_choice(read, 500) & set_to_user_choice(write, 100)).with_text("set readRate and writeRate")
         yield RuleFinding("request limits are enabled, but no rate is set", (mode, read), hint)
 
 
@@ -223,7 +223,7 @@ def request_rates_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     customized = _filter_customized(values, f"{section}.readRate", f"{section}.writeRate")
     if facts.server and customized and get_value(values, f"{section}.mode") == "disabled":
         advice = f"set {section}.mode to permissive, which only logs violations, and later to enforce"
-        hint = set_to_choice(f"{section}.mode", "permissive").with_text(advice) | remove(*customized)
+        hint = set_to_user_choice(f"{section}.mode", "permissive").with_text(advice) | remove(*customized)
         yield RuleFinding(
             "a request rate is set, but request limits are disabled", (*customized, f"{section}.mode"), hint
         )
@@ -241,7 +241,7 @@ def update_partition_holds_all(values: Values, facts: Facts) -> Iterator[RuleFin
         and partition >= replicas
     ):
         message = "updatePartition prevents every server from being updated"
-        hint = set_to_choice("server.updatePartition", replicas - 1).with_text(
+        hint = set_to_user_choice("server.updatePartition", replicas - 1).with_text(
             "lower server.updatePartition step by step to 0"
         )
         yield RuleFinding(message, ("server.updatePartition", "server.replicas"), hint)
@@ -316,7 +316,7 @@ def stagger_without_time(values: Values, facts: Facts) -> Iterator[RuleFinding]:
         and not get_value(values, f"{path}.maxSeconds")
     ):
         message = "the startup stagger has no effect because maxSeconds is 0"
-        hint = set_to_choice(f"{path}.maxSeconds", 30) | set_to(f"{path}.enabled", False)
+        hint = set_to_user_choice(f"{path}.maxSeconds", 30) | set_to(f"{path}.enabled", False)
         yield RuleFinding(message, (f"{path}.enabled", f"{path}.maxSeconds"), hint)
 
 

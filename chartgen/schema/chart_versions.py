@@ -68,7 +68,7 @@ def has_key(path: KeyPath, version: str) -> bool:
     return version in _load_history(path)
 
 
-def list_versions_with(path: KeyPath) -> list[str]:
+def list_versions_with_key(path: KeyPath) -> list[str]:
     """Return the chart versions that have a key, lowest first. There may be gaps, because keys get backported."""
     return [*_load_history(path)]
 
@@ -78,7 +78,7 @@ def reads_key(path: KeyPath, version: str) -> bool:
     return has_key(path, version) or version in _load_history(path, "undocumented")
 
 
-def list_versions_reading(path: KeyPath) -> list[str]:
+def list_versions_reading_key(path: KeyPath) -> list[str]:
     """Return the chart versions that read a key, lowest first."""
     return [version for version in list_versions() if reads_key(path, version)]
 
@@ -115,7 +115,7 @@ def list_affected_versions(path: KeyPath, value: Any, key: KeyPath, since: str |
     """
     lowest = consul_versions.parse_version_number(since) if since else ()
     versions = [
-        version for version in list_versions_with(key) if consul_versions.parse_version_number(version) >= lowest
+        version for version in list_versions_with_key(key) if consul_versions.parse_version_number(version) >= lowest
     ]
     leaves = tree.collect_leaves(value, path)
     return [

@@ -300,7 +300,7 @@ def _is_default_of_replacement(path: KeyPath, value: Any, effective: Mapping[str
     )
 
 
-def is_needed_by_removed(enabled_path: KeyPath, user: Mapping[str, Any]) -> bool:
+def is_required_by_removed_value(enabled_path: KeyPath, user: Mapping[str, Any]) -> bool:
     """Return whether the values enable a removed component whose successor requires `enabled_path` to be true."""
     return any(
         removal.unless.get(enabled_path) is False and tree.get_value(user, removal.path) is True
@@ -323,12 +323,12 @@ def find_conversions(user: Mapping[str, Any], effective: Mapping[str, Any]) -> I
             yield report_removed_value(path, effective, user)
 
 
-def is_read_by(path: KeyPath, version: str) -> bool:
+def is_in_chart_version(path: KeyPath, version: str) -> bool:
     """Return whether a chart version still has a removed key."""
     return chart_versions.has_key(_get_removal_entry(path).path, version)
 
 
-def is_overriding(path: KeyPath, set_elsewhere: Collection[KeyPath]) -> bool:
+def is_affected_by_other_files(path: KeyPath, set_elsewhere: Collection[KeyPath]) -> bool:
     """Return whether `set_elsewhere` contains the removed key or a boolean that enables the key."""
     enabled_paths = {removal.needs for removal in load_removed_values().values() if paths_overlap(removal.path, path)}
     enabled_paths |= {(*removal.path, removal.enabled_key) for removal in _find_entries_above(path)}

@@ -98,7 +98,7 @@ def strip_config(text: str) -> str:
     return text.strip(_STRIPPED_CHARACTERS)
 
 
-def is_used(path: KeyPath, facts: Facts) -> bool:
+def is_value_used(path: KeyPath, facts: Facts) -> bool:
     """Return whether the official chart uses the value at `path`, given the enabled components."""
     for section, fact_name in _FACT_BY_SECTION.items():
         if format_path(path).startswith(f"{section}."):

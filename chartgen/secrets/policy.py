@@ -1,6 +1,6 @@
 """The one definition of what is secret: by the name of a value, or by its content.
 
-Patterns are strings that `re` compiles on first use, because most runs never get past `might_be_secret`.
+Patterns are strings that `re` compiles on first use, because most runs never get past `can_contain_secret`.
 """
 
 import re
@@ -94,7 +94,7 @@ def is_publishable(keys: Sequence[str | int], value: str) -> bool:
     return bool(re.fullmatch(_PUBLISHABLE_VALUE, value) or (is_word and re.fullmatch(_PUBLISHABLE_NAME, name)))
 
 
-def might_be_secret(text: str) -> bool:
+def can_contain_secret(text: str) -> bool:
     """Return whether text may contain a secret. This is a fast prefilter with false positives."""
     return re.search(_FAST_SUSPECT, re.sub(REFERENCE_KEYS, "", text).lower()) is not None
 

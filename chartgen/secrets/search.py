@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
 from chartgen.findings import KeyPath
-from chartgen.secrets.policy import SECRET_KIND, find_secret_content, is_secret, might_be_secret
+from chartgen.secrets.policy import SECRET_KIND, can_contain_secret, find_secret_content, is_secret
 
 # A name and what separates it from its value. The last alternatives accept a missing colon or space.
 _ASSIGNMENT = r"""(?mx)
@@ -71,7 +71,7 @@ def _walk_secrets(node: Any, path: KeyPath, keys: tuple[str, ...]) -> Iterator[S
     if isinstance(node, (Mapping, list)):
         for key, item in node.items() if isinstance(node, Mapping) else enumerate(node):
             yield from _walk_secrets(item, (*path, key), (*keys, *get_entry_names(node, key)))
-    elif node and not isinstance(node, bool) and might_be_secret(" ".join((*keys, text := str(node)))):
+    elif node and not isinstance(node, bool) and can_contain_secret(" ".join((*keys, text := str(node)))):
         if is_secret(keys, text):
             yield Secret(path, keys[-1], text)
             return
@@ -107,7 +107,7 @@ def _scan_assignments(text: str, keys: tuple[str, ...]) -> Iterator[tuple[int, i
             continue
         parents = [parent for parent in parents if parent[1] > match.start()]
         name = _get_assignment_name(match)
-        if not parents and name not in _CONTAINER_KEYS and not might_be_secret(f"{outer[-1:]} {name}"):
+        if not parents and name not in _CONTAINER_KEYS and not can_contain_secret(f"{outer[-1:]} {name}"):
             continue
         if len(parents) >= _MAX_PARENTS and text.startswith(("{", "["), match.end()):
             continue

@@ -12,8 +12,8 @@ from typing import Any, Literal, NamedTuple, TypeAlias
 
 from chartgen.schema import consul_versions
 
-TargetPart: TypeAlias = Literal["consul", "release", "namespace", "install_values"]
-PARTS: tuple[TargetPart, ...] = ("consul", "release", "namespace", "install_values")
+TargetField: TypeAlias = Literal["consul", "release", "namespace", "install_values"]
+TARGET_FIELDS: tuple[TargetField, ...] = ("consul", "release", "namespace", "install_values")
 
 
 class TargetOrigin(Enum):
@@ -58,17 +58,17 @@ class Target:
     namespace: str = "default"
     consul: str = field(default_factory=lambda: consul_versions.get_current_version().name)
     install_values: Mapping[str, Any] | None = field(default=None, hash=False)
-    sources: Mapping[TargetPart, TargetCandidate] = field(default_factory=dict, compare=False)
+    sources: Mapping[TargetField, TargetCandidate] = field(default_factory=dict, compare=False)
 
-    def get_origin(self, part: TargetPart) -> TargetOrigin:
+    def get_origin(self, part: TargetField) -> TargetOrigin:
         """Return the origin of a target field."""
         return self.sources[part].origin if part in self.sources else TargetOrigin.FLAG
 
-    def is_stated(self, part: TargetPart) -> bool:
+    def is_specified(self, part: TargetField) -> bool:
         """Return whether the user specified a target field, with a flag or in `chartgen.yaml`."""
         return self.get_origin(part) in (TargetOrigin.FLAG, TargetOrigin.BUILD_FILE)
 
-    def is_known(self, part: TargetPart) -> bool:
+    def is_known(self, part: TargetField) -> bool:
         """Return whether a target field was specified or inferred, rather than defaulted."""
         return self.get_origin(part) is not TargetOrigin.DEFAULT
 
@@ -79,7 +79,7 @@ class Target:
 
     def use_consul(self) -> AbstractContextManager[None]:
         """Apply the schema, rules and templates of the target's Consul version inside the block."""
-        return consul_versions.use_consul_version(self.consul, explicit=self.is_stated("consul"))
+        return consul_versions.use_consul_version(self.consul, explicit=self.is_specified("consul"))
 
     @property
     def printed_release(self) -> str:
@@ -100,15 +100,15 @@ def resolve_target(candidates: Iterable[TargetCandidate] = ()) -> Target:
     precedence = list(TargetOrigin)
     ordered = sorted(candidates, key=lambda candidate: precedence.index(candidate.origin))
     parts: dict[str, Any] = {"consul": consul_versions.get_newest_version().name}
-    sources = dict.fromkeys(PARTS, TargetCandidate(TargetOrigin.DEFAULT))
-    for part in PARTS:
+    sources = dict.fromkeys(TARGET_FIELDS, TargetCandidate(TargetOrigin.DEFAULT))
+    for part in TARGET_FIELDS:
         source = next((candidate for candidate in ordered if getattr(candidate, part) is not None), None)
         if source is not None:
             parts[part], sources[part] = getattr(source, part), source
     return Target(**parts, sources=sources)
 
 
-def find_agreement(candidates: Sequence[TargetCandidate]) -> TargetCandidate:
+def intersect_candidates(candidates: Sequence[TargetCandidate]) -> TargetCandidate:
     """Merge equally ranked candidates, keeping only the fields on which they all agree.
 
     For example, several charts may share one values file, and each chart contributes a candidate.
@@ -117,6 +117,8 @@ def find_agreement(candidates: Sequence[TargetCandidate]) -> TargetCandidate:
         return TargetCandidate(TargetOrigin.DEFAULT)
     first = candidates[0]
     disputed: dict[str, Any] = {
-        part: None for part in PARTS if any(getattr(other, part) != getattr(first, part) for other in candidates)
+        part: None
+        for part in TARGET_FIELDS
+        if any(getattr(other, part) != getattr(first, part) for other in candidates)
     }
     return first._replace(**disputed)

@@ -4,9 +4,9 @@ from collections.abc import Iterable
 from typing import Any
 
 from chartgen.schema import consul_versions
-from chartgen.target import Target, TargetOrigin, TargetPart
+from chartgen.target import Target, TargetField, TargetOrigin
 
-_NAMED_PARTS: tuple[TargetPart, ...] = ("consul", "release", "namespace")
+_NAMED_PARTS: tuple[TargetField, ...] = ("consul", "release", "namespace")
 _NOUNS = {"consul": "Consul", "release": "release", "namespace": "namespace"}
 _REASONS = {
     TargetOrigin.CHART_VERSION: "from the pinned chart version",
@@ -21,7 +21,7 @@ _REASONS = {
 }
 
 
-def describe_target(target: Target, parts: Iterable[TargetPart] = _NAMED_PARTS, *, with_locations: bool = True) -> str:
+def describe_target(target: Target, parts: Iterable[TargetField] = _NAMED_PARTS, *, with_locations: bool = True) -> str:
     """Describe the target fields not set by flags, such as `release mesh, namespace eu (from the manifests)`."""
     by_reason: dict[str, list[str]] = {}
     for part in parts:
@@ -39,7 +39,7 @@ def describe_newer_consul(target: Target) -> str:
         for name in consul_versions.load_supported_versions()
         if consul_versions.parse_version_number(name) > consul_versions.parse_version_number(target.consul)
     ]
-    if not newer or target.is_stated("consul"):
+    if not newer or target.is_specified("consul"):
         return ""
     action = f"pass --consul {newer[0]}"
     if target.get_origin("consul") is TargetOrigin.PINNED_IMAGES:

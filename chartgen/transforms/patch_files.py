@@ -209,7 +209,7 @@ def _find_object_errors(entry: Any) -> Iterator[tuple[KeyPath, str, str]]:
 
 def _find_kind_errors(api_version: str, kind: str) -> Iterator[tuple[KeyPath, str, str]]:
     """Yield an error for an unknown kind in a built-in API version, or a built-in kind with a wrong API version."""
-    known = fields.list_built_in_kinds()
+    known = fields.index_built_in_kinds()
     if kind in known.get(api_version, ()) or has_placeholder(api_version) or has_placeholder(kind):
         return
     versions = [version for version, kinds in known.items() if kind in kinds]

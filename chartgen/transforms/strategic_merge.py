@@ -69,7 +69,7 @@ def _merge_map(
             raise PatchError((*patch_path, key), f"{key} must be a list", "a list such as [name, emptyDir]")
         if isinstance(merged_map.get(field), list):
             merged_map[field] = [item for item in merged_map[field] if item not in items]
-    if directive == "replace" or (kind and path and merge_keys.is_replaced(kind, path)):
+    if directive == "replace" or (kind and path and merge_keys.is_map_replaced(kind, path)):
         return tree.copy_tree(patch_fields)
     for key, item in patch_fields.items():
         if item is None:

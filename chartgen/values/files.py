@@ -49,11 +49,11 @@ def read_input(path: str) -> bytes:
         reject("unreadable-file", f"cannot read {name}: {error.strerror}", name)
     except ValueError:
         reject("file-not-found", "invalid file name", name, found=ascii(path))
-    check_size(data, name)
+    reject_if_too_large(data, name)
     return data
 
 
-def check_size(data: bytes, name: str) -> None:
+def reject_if_too_large(data: bytes, name: str) -> None:
     """Raise `Rejected` if the data exceeds `MAX_BYTES`."""
     if len(data) > MAX_BYTES:
         reject("file-too-large", f"{name} is too large", name, expected=f"at most {MAX_BYTES / 1e6:.0f} MB")
@@ -66,7 +66,7 @@ def detect_encoding(data: bytes) -> str:
 
 def decode_text(data: bytes, name: str) -> str:
     """Decode a file's content, keeping a UTF-8 byte order mark. Raise `Rejected` if it is not text or too large."""
-    check_size(data, name)
+    reject_if_too_large(data, name)
     for magic, description, hint in _BINARY_FORMATS:
         if data.startswith(magic):
             reject("not-utf-8", f"{name} is {description}, not a text file", name, hint=hint)

@@ -18,7 +18,7 @@ def reject(code: str, message: str, name: str, **details: Any) -> NoReturn:
     raise Rejected([Finding(code, message, spans=spans, **details)])
 
 
-def check_characters(text: str, span: Span) -> None:
+def reject_invalid_characters(text: str, span: Span) -> None:
     """Raise `Rejected` if the string contains a placeholder delimiter or a lone surrogate."""
     if re.search(_FORBIDDEN_CHARACTERS, text):
         message = "the string contains an invalid Unicode character"

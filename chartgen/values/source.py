@@ -7,7 +7,13 @@ from typing import Any, NamedTuple, TypeAlias
 from chartgen.findings import Finding, KeyPath, Rejected, Span, format_path, has_errors
 from chartgen.secrets.findings import redact_findings
 from chartgen.values import files, helm_scalar, yaml_errors
-from chartgen.values.findings import MAX_DEPTH, check_characters, reject, report_lost_precision, report_too_deep
+from chartgen.values.findings import (
+    MAX_DEPTH,
+    reject,
+    reject_invalid_characters,
+    report_lost_precision,
+    report_too_deep,
+)
 from chartgen.values.yaml_reader import MAX_NODES, PlaceholderReader, YamlReader
 from chartgen.values.yaml_text import YamlText
 
@@ -120,7 +126,7 @@ def _normalize_value(value: Any, name: str, path: KeyPath, warnings: list[Findin
     if value is None or isinstance(value, bool):
         return value
     if isinstance(value, str):
-        check_characters(value, Span(name, 0, 0))
+        reject_invalid_characters(value, Span(name, 0, 0))
         return str(value)
     if isinstance(value, (int, float)):
         return _normalize_number(value, name, path, warnings)
@@ -151,7 +157,7 @@ def _normalize_number(value: int | float, name: str, path: KeyPath, warnings: li
 
 def _normalize_key(key: Any, name: str, path: KeyPath) -> str:
     if isinstance(key, str):
-        check_characters(key, Span(name, 0, 0))
+        reject_invalid_characters(key, Span(name, 0, 0))
         return str(key)
     text = helm_scalar.convert_key(str(key), key) if isinstance(key, (bool, int, float)) else None
     if text is None:

@@ -16,7 +16,13 @@ from yaml.error import MarkedYAMLError, YAMLError
 
 from chartgen.findings import MAX_FINDINGS, Finding, KeyPath, Rejected, Span, format_path, limit_findings
 from chartgen.values import helm_scalar, tree, yaml_errors
-from chartgen.values.findings import MAX_DEPTH, check_characters, reject, report_lost_precision, report_too_deep
+from chartgen.values.findings import (
+    MAX_DEPTH,
+    reject,
+    reject_invalid_characters,
+    report_lost_precision,
+    report_too_deep,
+)
 from chartgen.values.placeholders import PLACEHOLDER_START
 from chartgen.values.yaml_text import YamlLoader, YamlText
 
@@ -331,7 +337,7 @@ class YamlReader:
         if self.read_placeholder is not None and PLACEHOLDER_START in text:
             return self.read_placeholder(text, event.style)
         if not text.isascii():
-            check_characters(text, self._get_span(event))
+            reject_invalid_characters(text, self._get_span(event))
             if not event.style:
                 self._add_warning(yaml_errors.detect_look_alike(text, self._get_span(event)))
         if event.style == '"' and "/" in text:

@@ -124,7 +124,7 @@ def test_explain_omits_the_result_for_an_unknown_key(tmp_path: Path) -> None:
 
 def test_rules_lists_every_code(tmp_path: Path) -> None:
     data = run_json("rules", cwd=tmp_path)
-    assert [each["code"] for each in data["rules"]] == [*rules.list_finding_kinds()]
+    assert [each["code"] for each in data["rules"]] == [*rules.index_finding_kinds()]
     assert {each["severity"] for each in data["rules"]} == {"error", "warning", "note"}
 
 

@@ -60,8 +60,8 @@ def test_codes_can_be_ignored_per_file() -> None:
 def test_every_code_of_older_versions_is_accepted(capsys: pytest.CaptureFixture[str]) -> None:
     """`--ignore`, `--select` and `explain` take the codes that any version of chartgen listed."""
     listed = (TESTS / "data/codes.txt").read_text(encoding="utf-8").split()
-    assert sorted({*listed} - {*rules.list_finding_kinds()}) == sorted(OLD_CODES)
-    assert {*OLD_CODES.values()} <= {*rules.list_finding_kinds()}
+    assert sorted({*listed} - {*rules.index_finding_kinds()}) == sorted(OLD_CODES)
+    assert {*OLD_CODES.values()} <= {*rules.index_finding_kinds()}
     assert options.read_build_file(listed, listed).selection.select[: len(listed)] == tuple(listed)
     capsys.readouterr()
     for old, new in OLD_CODES.items():

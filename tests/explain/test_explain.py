@@ -59,7 +59,7 @@ def test_each_rule_that_reads_a_value_is_listed(path: str) -> None:
     assert len(reading) > 1
     listed = {rule["code"]: rule["meaning"] for rule in explain.explain_as_data(path, found)["rules"]}
     assert reading <= listed.keys()
-    assert listed == {code: rules.list_finding_kinds()[code].text for code in listed}
+    assert listed == {code: rules.index_finding_kinds()[code].text for code in listed}
     assert "server-replicas-even" not in listed
     assert (
         re.findall(r"^(?:  rules| {7}) {6}([a-z]+(?:-[a-z0-9]+)+): ", explain_subject(path), re.MULTILINE)[:20]
@@ -86,7 +86,7 @@ def test_rules_that_read_few_values_come_first(path: str, codes: list[str]) -> N
     listed = [rule["code"] for rule in explain.explain_as_data(path, check_text())["rules"]]
     assert [code for code in listed if code in codes] == codes
     shown = " ".join(explain_subject(path).split())
-    assert all(f"{code}: {rules.list_finding_kinds()[code].text}" in shown for code in codes)
+    assert all(f"{code}: {rules.index_finding_kinds()[code].text}" in shown for code in codes)
 
 
 @pytest.mark.parametrize(
@@ -207,7 +207,7 @@ def test_misspelled_subject_gets_a_suggestion(what: str, meant: str) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("code", [*rules.list_finding_kinds()])
+@pytest.mark.parametrize("code", [*rules.index_finding_kinds()])
 def test_every_finding_code_is_described(code: str) -> None:
     shown = explain_subject(code)
     assert shown.startswith(f"{code}\n\n")

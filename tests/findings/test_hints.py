@@ -71,7 +71,7 @@ def _find_unresolved(finding: Finding, before: CheckResult, after: CheckResult) 
     if _count_matches(old, finding) <= _count_matches(new, finding):
         yield "the finding is still there"
     for error in new:
-        waited = error.code in rules.rules_by_code() and error.code not in before.reads
+        waited = error.code in rules.index_rules() and error.code not in before.reads
         if error.severity == "error" and not waited and _count_matches(old, error) < _count_matches(new, error):
             yield f"new error {error.code} at {findings.format_path(error.path)}: {error.message}"
 

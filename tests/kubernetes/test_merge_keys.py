@@ -61,7 +61,7 @@ def test_merge_keys_match_the_kubernetes_schemas() -> None:
             for path, key, strategy in walk_lists(kind, definitions, definitions[names[0]], (), ()):
                 count += 1
                 if strategy == "replace":
-                    assert merge_keys.is_replaced(kind, path), (kind, path)
+                    assert merge_keys.is_map_replaced(kind, path), (kind, path)
                 elif key is None:
                     assert merge_keys.is_merged_scalar_list(path) == ("merge" in strategy), (kind, path)
                     assert merge_keys.find_merge_key(kind, path) is None, (kind, path)

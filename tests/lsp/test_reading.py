@@ -94,7 +94,7 @@ def test_syntax_error_does_not_hide_findings_in_other_sections() -> None:
         missing = known - list_client_findings(now)
         if mistyped:
             # as in `check`, rules that read invalid values are skipped
-            missing = {one for one in missing if one[0] not in rules.rules_by_code()}
+            missing = {one for one in missing if one[0] not in rules.index_rules()}
         assert not missing, (text, missing)
     assert broken > ROUNDS / 3
 

@@ -25,7 +25,7 @@ FOREIGN = {"SecurityContextConstraints", "NetworkAttachmentDefinition", "PodMoni
 def test_every_object_is_valid(path: Path) -> None:
     for version in VERSIONS:
         for file, data in compiled.list_objects(path):
-            assert strict_schemas.is_defined(data, version) or data["kind"] in FOREIGN, data["kind"]
+            assert strict_schemas.is_kind_defined(data, version) or data["kind"] in FOREIGN, data["kind"]
             assert list(strict_schemas.find_schema_violations(data, version)) == [], (file, version)
 
 

@@ -50,10 +50,10 @@ def test_report_matches_the_case(folder: Path) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("slug", sorted(rules.rules_by_code()))
+@pytest.mark.parametrize("slug", sorted(rules.index_rules()))
 def test_every_rule_has_a_rejected_case(slug: str) -> None:
     """Check in lenient mode, because the schema may reject the same values first."""
-    weight, rule = rules.rules_by_code()[slug]
+    weight, rule = rules.index_rules()[slug]
     read = source.read_text((CASES / "rejected" / slug / "values.yaml").read_bytes(), "values.yaml")
     result = check_sources([read], strict=False)
     found = {one.code: one.severity for one in result.findings}
@@ -69,7 +69,7 @@ def test_every_rule_has_a_rejected_case(slug: str) -> None:
 
 def test_every_near_miss_belongs_to_a_rule() -> None:
     beside = {path.parent.name for path in _find_case_files("near-miss*.yaml")}
-    assert len(beside) > 50 and beside <= rules.rules_by_code().keys()
+    assert len(beside) > 50 and beside <= rules.index_rules().keys()
 
 
 @pytest.mark.slow

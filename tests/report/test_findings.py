@@ -251,7 +251,7 @@ def test_color_in_a_pipe_follows_the_options(
         monkeypatch.delenv(name, raising=False)
     for name, value in environment.items():
         monkeypatch.setenv(name, value)
-    assert terminal.should_use_color(io.StringIO(), wish) is coloured
+    assert terminal.is_color_enabled(io.StringIO(), wish) is coloured
 
 
 @pytest.mark.parametrize(("said", "width"), [("72", 72), ("", 120), ("wide", 120), ("0", 120)])
@@ -388,6 +388,6 @@ def list_used_codes() -> set[str]:
 @pytest.mark.slow
 def test_each_used_code_is_defined() -> None:
     assert {"unknown-key", "yaml-syntax", "alias-bomb"} <= list_used_codes()
-    known = rules.list_finding_kinds().keys()
+    known = rules.index_finding_kinds().keys()
     assert list_used_codes() - known == set()
     assert {one.code for one in collect_findings()} - known == set()

@@ -23,7 +23,7 @@ def find_codes(values: Any) -> set[str]:
     checked = checks.run_rules(
         checks.validate_schema(merge_values(given.sources, schema.load_defaults()), given, Options())
     )
-    return {finding.code for finding in checked.findings} & rules.rules_by_code().keys()
+    return {finding.code for finding in checked.findings} & rules.index_rules().keys()
 
 
 def write_as_strings(values: Any) -> Any:
@@ -64,7 +64,7 @@ def omit_defaults(values: Any) -> Any:
 @pytest.mark.parametrize("rewrite", [write_as_strings, inherit_from_defaults, omit_defaults])
 def test_rewritten_case_has_the_same_codes(rewrite: Callable[[Any], Any]) -> None:
     expected, actual = {}, {}
-    for code in rules.rules_by_code():
+    for code in rules.index_rules():
         values = source.read_file(str(CASES / code / "values.yaml")).data
         if (rewritten := rewrite(values)) != values:
             expected[code], actual[code] = find_codes(values), find_codes(rewritten)

@@ -20,6 +20,6 @@ def test_default_follows_backports() -> None:
 
 def test_table_agrees_with_the_removed_values() -> None:
     entries = removed.load_removed_values()
-    assert {path: chart_versions.list_versions_with(path)[-1] for path in entries} == {
+    assert {path: chart_versions.list_versions_with_key(path)[-1] for path in entries} == {
         path: entry.last for path, entry in entries.items()
     }

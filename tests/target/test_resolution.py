@@ -3,7 +3,7 @@
 from itertools import permutations
 
 from chartgen.schema import consul_versions
-from chartgen.target import PARTS, Target, TargetCandidate, TargetOrigin, resolve_target
+from chartgen.target import TARGET_FIELDS, Target, TargetCandidate, TargetOrigin, resolve_target
 
 
 def test_defaults_are_unknown_and_print_as_placeholders() -> None:
@@ -13,7 +13,7 @@ def test_defaults_are_unknown_and_print_as_placeholders() -> None:
         "consul",
         "default",
     )
-    assert not any(map(target.is_known, PARTS))
+    assert not any(map(target.is_known, TARGET_FIELDS))
     assert (target.printed_release, target.printed_namespace) == ("RELEASE", "NAMESPACE")
 
 
@@ -27,7 +27,7 @@ def test_each_part_comes_from_the_best_candidate_in_any_order() -> None:
     for order in permutations(candidates):
         target = resolve_target(order)
         assert target == Target("mesh", "eu", "2.0")
-        assert [*map(target.get_origin, PARTS)] == [
+        assert [*map(target.get_origin, TARGET_FIELDS)] == [
             TargetOrigin.MANIFESTS,
             TargetOrigin.FLAG,
             TargetOrigin.BUILD_FILE,

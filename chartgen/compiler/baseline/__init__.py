@@ -12,7 +12,7 @@ from chartgen.target.inputs import inspect_manifests
 from chartgen.transforms import Baseline
 from chartgen.values import files, source
 from chartgen.values.findings import reject
-from chartgen.version import check_format
+from chartgen.version import require_supported_format
 
 
 def read_baseline(path: str, release: str | None = None, namespace: str | None = None) -> Baseline:
@@ -27,7 +27,7 @@ def read_baseline(path: str, release: str | None = None, namespace: str | None =
 
 
 def _parse_baseline_file(data: Mapping[str, Any], name: str) -> Baseline:
-    check_format(data.get("format"), name)
+    require_supported_format(data.get("format"), name)
     release, namespace, objects = (data.get(key) for key in ("release", "namespace", "objects"))
     if not (
         isinstance(release, str)

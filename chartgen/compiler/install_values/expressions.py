@@ -139,7 +139,7 @@ def _get_expression(data: Any) -> str:
     return parsed.text.removeprefix(_AS_YAML) if parsed.plain and parsed.text.startswith(_AS_YAML) else ""
 
 
-def finalize(value: Any) -> Any:
+def format_template_output(value: Any) -> Any:
     """Return the string that a template outputs for an `{{ expression }}`."""
     if isinstance(value, InstallValue) and value.yields in ("line", "lines"):
         return Markup(value)

@@ -11,7 +11,7 @@ from typing import Any, cast
 from chartgen.compiler.install_values import functions
 from chartgen.compiler.install_values.expressions import (
     NOT_NULL,
-    finalize,
+    format_template_output,
     resolve_build_values,
     to_expression,
     update_map,
@@ -47,7 +47,7 @@ class InstallTimeEnvironment(environment.ValuesEnvironment):
     concatenate = staticmethod(functions.concatenate)
     evaluate_or = staticmethod(evaluate_or)
     evaluate_conditional = staticmethod(evaluate_conditional)
-    format_output = staticmethod(finalize)
+    format_output = staticmethod(format_template_output)
 
     def extend_context(self, usual: Mapping[str, Any]) -> Mapping[str, Any]:
         return functions.extend_functions(usual)
@@ -65,7 +65,9 @@ def get_environment() -> environment.ValuesEnvironment:
     env.filters.update(
         {name: functions.extend_filter(name, env.filters[name]) for name in {*FILTERS, *functions.INSTALL_TIME_FILTERS}}
     )
-    env.filters["indented"] = lambda value, width: Markup(str(finalize(value)).replace("\n", "\n" + " " * width))
+    env.filters["indented"] = lambda value, width: Markup(
+        str(format_template_output(value)).replace("\n", "\n" + " " * width)
+    )
     env.tests.update(
         {
             name: _extend_jinja_test(cast(Any, usual))

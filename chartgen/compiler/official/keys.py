@@ -45,7 +45,9 @@ def is_in_chart(path: KeyPath, pin: ChartPin) -> bool:
     """
     key = get_table_path(path)
     return not chart_versions.is_chartgen_only(key) and not any(
-        _is_section(ancestor[:-1], pin) and chart_versions.list_versions_reading(ancestor) and not pin.reads(ancestor)
+        _is_section(ancestor[:-1], pin)
+        and chart_versions.list_versions_reading_key(ancestor)
+        and not pin.reads(ancestor)
         for ancestor in tree.iter_ancestors(key)
     )
 
@@ -68,7 +70,7 @@ def _check_section(
         if chart_versions.is_chartgen_only(key):
             yield path, _report_chartgen_only(path)
         elif not pin.reads(key):
-            if versions := chart_versions.list_versions_reading(key):
+            if versions := chart_versions.list_versions_reading_key(key):
                 yield path, _report_other_version(path, versions, pin)
             elif not _is_in_schema(key[:-1]):
                 yield path, _report_unknown_key(path, pin)

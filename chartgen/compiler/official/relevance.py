@@ -10,7 +10,7 @@ from typing import Any
 from chartgen import rules
 from chartgen.compiler.official import keys
 from chartgen.findings import Finding, Hint, KeyPath
-from chartgen.findings.hints import REMOVED, Edit, combine_hints, remove, set_to, set_to_choice
+from chartgen.findings.hints import REMOVED, Edit, combine_hints, remove, set_to, set_to_user_choice
 from chartgen.schema import chart_versions, nodes
 from chartgen.schema.chart_pin import ChartPin
 from chartgen.values import tree
@@ -109,7 +109,7 @@ def _is_relevant(finding: Finding, user: Mapping[str, Any], pin: ChartPin) -> bo
         return pin.is_compiled and pin.version == pin.nearest_supported.control_plane
     if finding.code in _IMAGE_CODES:
         return pin.is_compiled and _is_overridden(finding.path, user, pin)
-    kind = rules.list_finding_kinds().get(finding.code, finding.kind)
+    kind = rules.index_finding_kinds().get(finding.code, finding.kind)
     if kind.about == "no effect" and not _is_overridden(finding.path, user, pin):
         return False
     return pin.is_compiled or _can_apply_to_uncompiled_chart(finding, user, pin)
@@ -117,7 +117,7 @@ def _is_relevant(finding: Finding, user: Mapping[str, Any], pin: ChartPin) -> bo
 
 def _can_apply_to_uncompiled_chart(finding: Finding, user: Mapping[str, Any], pin: ChartPin) -> bool:
     """Return whether a finding can apply to a chart version that chartgen does not compile."""
-    is_rule = finding.code in rules.rules_by_code() or finding.code in _FIRST_CHARTS
+    is_rule = finding.code in rules.index_rules() or finding.code in _FIRST_CHARTS
     if finding.about == "object":
         return finding.code in _PORTABLE_OBJECT_CODES and _is_overridden(finding.path, user, pin)
     if not is_rule:
@@ -155,7 +155,7 @@ def _restrict_hint(finding: Finding, pin: ChartPin) -> Finding:
 def _describe_edit(edit: Edit) -> Hint:
     if edit.value == REMOVED:
         return remove(edit.path)
-    return set_to_choice(edit.path, edit.value) if edit.is_example else set_to(edit.path, edit.value)
+    return set_to_user_choice(edit.path, edit.value) if edit.is_example else set_to(edit.path, edit.value)
 
 
 def _downgrade_to_warning(finding: Finding, pin: ChartPin) -> Finding:

@@ -23,7 +23,9 @@ def find_upgrade_path(version: str, *, enterprise: bool = False) -> list[str]:
     versions = chart_versions.list_versions()
     later = [other for other in versions if parse_version_number(other) > parse_version_number(version)]
     newest_by_consul = {_get_consul_minor(other): other for other in later}
-    stops = upgrade_path.find_stops(_get_consul_minor(version), _get_consul_minor(versions[-1]), enterprise=enterprise)
+    stops = upgrade_path.plan_upgrade_path(
+        _get_consul_minor(version), _get_consul_minor(versions[-1]), enterprise=enterprise
+    )
     minors = [minor for minor in map(parse_minor_version, stops) if minor in newest_by_consul]
     return [newest_by_consul[minor] for minor in minors] or later[-1:]
 
@@ -65,7 +67,7 @@ def _is_enabled(effective: Mapping[str, Any], key: str) -> bool:
 
 
 def _has_version(image: str) -> bool:
-    is_consul_image = image_versions.find_kind(image) is not None
+    is_consul_image = image_versions.find_image_kind(image) is not None
     return is_consul_image and parse_minor_version(image_name.get_tag(image)) != UNKNOWN_VERSION
 
 
