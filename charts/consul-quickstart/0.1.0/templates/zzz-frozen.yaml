@@ -9,7 +9,7 @@ only hold YAML anchors. A parent chart passes `global` to all of its dependencie
 {{- $json := toJson .value }}
 {{- $text := regexReplaceAll `[sS]ecret(?:Name|Key)\b|[sS]ecretsBackend|PullSecrets` (printf "%s %s" $path $json) "" }}
 {{- $harmless := or (empty .value) (kindIs "bool" .value) (regexMatch `(?:[sS]ecret(?:Name|Key)\b|[sS]ecretsBackend|PullSecrets)$` $path) }}
-{{- if and (not $harmless) (regexMatch `(?i)secret|token|pass|pwd|licen[cs]e|credential|encrypt|authorization|bearer |connection.?string|stringData|(?:api|app|access|account|auth|ca|client|gossip|hmac|master|private|shared|signing)[-_ .]?key|://[^/ ]*@|[a-z0-9+/]{22}=|hv[bsr][.]|eyJ|MV4UU43B|LS0tLS1CRUdJTi` $text) }}
+{{- if and (not $harmless) (regexMatch `(?i)secret|token|pass|pwd|licen[cs]e|credential|encrypt|authorization|bearer |basic |connection.?string|stringData|(?:api|app|access|account|auth|ca|client|gossip|hmac|master|private|shared|signing)[-_ .]?key|auth\b|_key|_dsn\b|_pw\b|cookie|://[^/ ]*@|[a-z0-9+/]{22}=|hv[bsr][.]|eyJ|MV4UU43B|LS0tLS1CRUdJTi` $text) }}
 {{- printf "(%d characters)" (len (kindIs "string" .value | ternary .value $json)) }}
 {{- else }}
 {{- trunc 200 $json }}
