@@ -57,7 +57,9 @@ def _remove_safe(old: Any, new: Any, path: _Path, rules: Sequence[Mapping[str, A
         return None, None
     if all(isinstance(side, Mapping | None) for side in (old, new)):
         before, after = as_map(old), as_map(new)
-        pairs = {key: _remove_safe(before.get(key), after.get(key), (*path, str(key)), rules) for key in before | after}
+        pairs = {
+            key: _remove_safe(before.get(key), after.get(key), (*path, str(key)), rules) for key in {**before, **after}
+        }
         maps = [{key: pair[side] for key, pair in pairs.items() if pair[side] is not None} for side in (0, 1)]
         # a map that held only safe fields is as good as a missing one
         return (None, None) if pairs and not any(maps) else (old and maps[0], new and maps[1])
