@@ -13,8 +13,8 @@ properties:
     type: [array, "null"]
     items:
       description: >-
-        A chart. If its values paths contain variables, the entry expands to one chart per file that matches the path
-        with all of the variables.
+        A chart. If a values path contains variables, such as `clusters/{cluster}.yaml`, the entry expands to one chart
+        per matching file.
       type: object
       additionalProperties: false
       required: [name]
@@ -43,7 +43,7 @@ properties:
                     type: string
                     minLength: 1
                   optional:
-                    description: Whether to build the chart without this file if it does not exist.
+                    description: Whether to build the chart without this file if the file does not exist.
                     type: boolean
                     default: false
         set: &set
@@ -53,22 +53,23 @@ properties:
           type: [object, "null"]
         consul: &consul
           description: >-
-            The Consul version to build the chart for, as a quoted string such as "2.0". Defaults to the version of
-            pinned images, then to the previous chart's Consul version, then to the latest.
+            The Consul version to build the chart for, as a quoted string such as "2.0". The default is the version of
+            pinned images, then the previous chart's Consul version, then the latest supported version.
           type: [string, "null"]
           pattern: ^[0-9]+\.[0-9]+$
-          patternErrorMessage: 'Expected a Consul version such as "2.1"; run `chartgen version` to list them'
+          patternErrorMessage: >-
+            Expected a Consul version such as "2.1"; run `chartgen version` to list the supported versions
         release: &release
           description: >-
             The name of the Helm release, such as `consul` or `consul-{cluster}`. Rendered objects and printed commands
-            use it; the chart itself installs under any name.
+            use this value; the chart itself installs under any name.
           type: [string, "null"]
           pattern: ^([-.a-z0-9]|\{[^{}]+\})+$
           patternErrorMessage: "Expected lowercase letters, digits, hyphens, dots and path variables"
         namespace: &namespace
           description: >-
             The namespace of the Helm release, such as `consul` or `mesh-{cluster}`. Rendered objects and printed
-            commands use it; the chart itself installs in any namespace.
+            commands use this value; the chart itself installs in any namespace.
           type: [string, "null"]
           pattern: ^([-a-z0-9]|\{[^{}]+\})+$
           patternErrorMessage: "Expected lowercase letters, digits, hyphens and path variables"
@@ -133,7 +134,7 @@ properties:
             type: string
             minLength: 1
         signKey: &signKey
-          description: The key that signs the chart when it is pushed. Artifact Hub displays it.
+          description: The key that signs the chart when the chart is pushed. Artifact Hub displays the key.
           type: [object, "null"]
           required: [fingerprint, url]
           additionalProperties: false
@@ -232,7 +233,7 @@ properties:
         items:
           type: string
       ignore:
-        description: Finding codes to ignore. Errors for input that cannot be installed cannot be ignored.
+        description: Finding codes to ignore. Errors that prevent a build are always reported.
         type: [array, "null"]
         items:
           type: string

@@ -35,7 +35,9 @@ advice:
   rejected-values: &rejected-values
     consequence: refused
     about: values of the release
-    reason: Helm will reuse the release's values, and the new chart will reject the values that it has baked in differently ($keys)
+    reason: >-
+      Helm will reuse the release's values, and the new chart will reject those that differ from its baked-in values
+      ($keys)
     steps:
     - &keep-values To keep these values, bake them into the chart or make them install-time values with --late, and run `diff` again.
     - Otherwise, remove them from the release's values. With Helm, upgrade with --reset-values, and pass only the install-time values.
@@ -113,8 +115,8 @@ advice:
     consequence: loses-data
     about: data directory
     reason: >-
-      the servers will start without their data, because they will use $new instead of $old. There is no safe way to move it
-      with an upgrade
+      the servers will start without their data, because they will use the data directory $new instead of $old. There is
+      no safe way to move the data with an upgrade
     steps:
     - Keep data_dir at $old in server.extraConfig. Only /consul/data, the default, is on the servers' volumes.
     source: "Consul: Agent configuration reference, “data_dir”"
@@ -123,7 +125,7 @@ advice:
     consequence: restarts
     label: &operator needs an operator
     about: domain
-    reason: the servers will answer DNS queries for .$new, and for .$old only if it is their alt_domain
+    reason: the servers will answer DNS queries for .$new, and for .$old only if alt_domain is set to that domain
     steps:
     - text: "Upgrade so that the servers answer for both domains:"
       set: {server.extraConfig.alt_domain: $new}
@@ -235,7 +237,9 @@ advice:
   bootstrap-expect:
     consequence: nothing
     about: bootstrapExpect
-    reason: Consul uses it only until a cluster has its first leader, so it does not affect the running cluster
+    reason: >-
+      Consul uses bootstrap_expect only until a cluster has its first leader, so the change will not affect the running
+      cluster
     steps: []
     source: "Consul: Agent configuration reference, “bootstrap_expect”"
 
@@ -248,7 +252,7 @@ advice:
     - text: "If the new key differs from the current key, rotate to it first. Follow the runbook, with NEW set to the new key:"
       runbook: rotate-gossip
       otherwise:
-      - text: "If the new key differs from the current key, switch all agents to it first, with the key in NEW:"
+      - text: "If the new key differs from the current key, switch all agents to it first, with NEW set to the new key:"
         run: ['$consul keyring -install="$$NEW"', '$consul keyring -use="$$NEW"']
     - Check that the Secret in the new values exists and holds the key that the agents now use, then upgrade.
     source: "Consul: Manage gossip encryption, “Rotate keys”"
@@ -264,7 +268,9 @@ advice:
         instead of a generated CA:
       runbook: rotate-ca
       otherwise:
-      - If the new CA differs from the current CA, add it to the current CA certificate, and restart the agents and mesh workloads.
+      - >-
+        If the new CA differs from the current CA, append the new CA certificate to the current CA certificate, and
+        restart the agents and mesh workloads.
       - Issue the server certificates from the new CA, and restart the servers one at a time.
     - Check that the Secrets in the new values exist and hold the CA that signs the server certificates, then upgrade.
     source: "Consul on Kubernetes: Rotate TLS certificates"
@@ -320,8 +326,8 @@ advice:
           --patch '{"spec": {"resources": {"requests": {"storage": "$new"}}}}'; done
       - &recreate-statefulset
         text: >-
-          Prepare a chart that differs from the running one only in these values. Then delete the StatefulSet without its pods, and
-          upgrade to that chart:
+          Prepare a chart that differs from the running chart only in the storage values. Then delete the StatefulSet
+          without its pods, and upgrade to that chart:
         run: [kubectl delete statefulset $statefulset $in_namespace --cascade=orphan]
         copy: [server.storage, server.storageClass]
     source: "Kubernetes: Persistent Volumes, “Expanding Persistent Volumes Claims”"
@@ -329,7 +335,9 @@ advice:
   replace-volumes:
     consequence: refused
     about: storage
-    reason: $problem. Each server needs a new volume that is large enough for the data, which it copies from the other servers
+    reason: >-
+      $problem. Each server needs a new volume that is large enough for the data, and will copy the data from the other
+      servers
     steps:
     - *save
     - *recreate-statefulset
@@ -388,7 +396,9 @@ advice:
     steps:
     - *keep-token
     - *second-cluster
-    - Restore a snapshot there that was saved with Consul $new. All changes since that snapshot will be lost.
+    - >-
+      In the new installation, restore a snapshot that was saved with Consul $new. All changes since that snapshot will
+      be lost.
     - *log-in-again
     - *move-workloads
     source: "Consul: Upgrade instructions; Backup and restore a datacenter"
@@ -466,8 +476,8 @@ advice:
     label: breaks the service mesh
     about: service mesh
     reason: >-
-      the servers will disable the service mesh and its CA, so proxies and gateways will get no certificates or configuration. There
-      is no safe way to do this while the injector is enabled
+      the servers will disable the service mesh and its CA, so proxies and gateways will get no certificates or
+      configuration. There is no safe way to disable the mesh while the injector is enabled
     steps:
     - Keep server.connect true, and do not set connect.enabled to false in server.extraConfig.
     source: "Consul: Agent configuration reference, “connect”"
@@ -512,8 +522,8 @@ advice:
     label: can lose quorum
     about: server identity
     reason: >-
-      the servers will restart with another identity or Raft role ($options). There is no safe way to change it for all servers in
-      one rolling update
+      the servers will restart with another identity or Raft role ($options). There is no safe way to change these
+      options for all servers in one rolling update
     steps:
     - Keep the current values of these options in server.extraConfig.
     source: "Consul: Agent configuration reference, “Node parameters”, “Bootstrap parameters”"
@@ -523,8 +533,8 @@ advice:
     label: *operator
     about: mesh CA
     reason: >-
-      the mesh CA configuration changes ($options), but Consul reads it from files only when it first creates the CA. The running
-      cluster will keep its stored configuration
+      the mesh CA configuration will change ($options), but Consul reads these options only when it first creates the
+      CA. The running cluster will keep its stored configuration
     steps:
     - Keep the current CA provider reachable, with its Vault role and paths, until the rotation is complete.
     - *save
@@ -565,8 +575,8 @@ advice:
     label: *operator
     about: ACL replication
     reason: >-
-      ACL replication changes ($options). It stops if the token is invalid, and enabling it in a secondary datacenter replaces the
-      global tokens there with those of the primary
+      ACL replication will change ($options). Replication stops if its token is invalid. Enabling replication in a
+      secondary datacenter replaces that datacenter's global tokens with the primary's
     steps:
     - *save
     - Check that the secret in global.acls.replicationToken, if set, holds a valid token of the primary datacenter, then upgrade.
@@ -588,12 +598,13 @@ advice:
     label: *operator
     about: auto-encrypt
     reason: >-
-      client agents will get their certificates differently ($options). A client agent with auto-encrypt starts only while the
-      servers allow it
+      client agents will get their certificates differently ($options). A client agent with auto-encrypt starts only if
+      the servers allow auto-encrypt
     steps:
     - >-
-      If client agents use auto-encrypt before or after the upgrade, first set auto_encrypt.allow_tls to true in server.extraConfig,
-      in a separate upgrade. Keep it until all client agents have restarted with the new values.
+      If client agents use auto-encrypt before or after the upgrade, first set auto_encrypt.allow_tls to true in
+      server.extraConfig, in a separate upgrade. Keep that option until all client agents have restarted with the new
+      values.
     - Check that programs that call a client agent over HTTPS trust both the agent CA and the mesh CA.
     source: "Consul: Agent configuration reference, “auto_encrypt”"
 
@@ -610,7 +621,9 @@ advice:
     consequence: restarts
     label: *operator
     about: agent addresses
-    reason: the agents will listen on or advertise other addresses ($options), and an agent that is unreachable there cannot rejoin
+    reason: >-
+      the agents will listen on or advertise other addresses ($options), and an agent that is unreachable at its new
+      address will not rejoin the cluster
     steps:
     - >-
       Before the upgrade, check that all agents and mesh workloads can reach the new addresses. For node addresses, also check that
@@ -663,7 +676,8 @@ advice:
     consequence: restarts
     label: *operator
     about: mesh membership
-    reason: the injector will select other pods ($options), so workloads can join or leave the mesh at their next restart
+    reason: >-
+      the injector will select different pods ($options), so workloads can join or leave the mesh at their next restart
     steps:
     - >-
       Before the upgrade, set the annotation consul.hashicorp.com/connect-inject on workloads that must stay in or out of the mesh,
@@ -675,8 +689,8 @@ advice:
     label: *operator
     about: transparent proxy
     reason: >-
-      new pods will redirect their traffic differently ($options). Without transparent proxy, calls need explicit upstreams; with
-      it, callers outside the mesh are rejected
+      new pods will redirect their traffic differently ($options). Disabling transparent proxy requires explicit
+      upstreams, and enabling it blocks callers outside the mesh
     steps:
     - Before the upgrade, set the annotation consul.hashicorp.com/transparent-proxy on workloads that must keep their current mode.
     - Upgrade, and restart one mesh workload as a test before the others.
@@ -712,8 +726,8 @@ advice:
     consequence: loses-data
     label: releases an address
     about: load balancers
-    reason: the load balancer of $parts will be deleted, and a rollback will not bring its address back
-    steps: [Move its clients and DNS records to another address before the upgrade.]
+    reason: the load balancer of $parts will be deleted, and a rollback will not restore its address
+    steps: [Move the load balancer's clients and DNS records to another address before the upgrade.]
     source: "Kubernetes: Service, “type: LoadBalancer”"
 
   unassessed-options:
@@ -730,8 +744,8 @@ advice:
     label: &job runs a migration job
     about: multiport conversion
     reason: >-
-      each `helm upgrade` will run Job/$job, which rewrites and restarts workloads; a rollback does not undo that. Argo CD renders every
-      sync as an installation and never runs the job, so annotate the workloads yourself there
+      each `helm upgrade` will run Job/$job, which rewrites and restarts workloads; a rollback does not undo that. Argo
+      CD renders every sync as an installation and never runs the Job, so with Argo CD, annotate the workloads yourself
     steps:
     - >-
       Try the conversion in one namespace first (connectInject.k8sAllowNamespaces). DECOMMISSION removes every injected workload from
@@ -787,17 +801,19 @@ migrations:
     - effect: agents will encrypt their gossip, which only agents with the key can read
       text: "Encrypt outgoing gossip. Upgrade, and wait until all agents have restarted:"
     - effect: agents will reject unencrypted gossip
-      before: [Check that agents outside this release encrypt their gossip. They will be cut off otherwise.]
+      before: ["Check that agents outside this release encrypt their gossip. Otherwise, the upgrade will disconnect them from the cluster."]
       text: "Require encryption. Upgrade, and wait until all agents have restarted:"
     down:
     - effect: agents will no longer get the key, but servers keep using a key that is stored on their volumes
       before:
-      - text: "Delete the stored key. Otherwise the servers will load it at their restart, and require encryption again:"
+      - text: >-
+          Delete the stored key. Otherwise, the servers will load the key when they restart, and require encryption
+          again:
         run:
         - >-
           for n in $ordinals; do kubectl exec $statefulset-$$n $in_namespace --container consul --
           rm -f /consul/data/serf/local.keyring /consul/data/serf/remote.keyring; done
-      - {text: "If client.dataDirectoryHostPath is set, delete serf/local.keyring there on each node.", only: clients}
+      - {text: "If client.dataDirectoryHostPath is set, delete serf/local.keyring in that directory on each node.", only: clients}
       text: "Remove the key. Upgrade, and wait until all agents have restarted:"
     - effect: agents will send unencrypted gossip
       text: "Stop encrypting outgoing gossip. Upgrade, and wait until all agents have restarted:"
@@ -875,7 +891,7 @@ migrations:
     - {values: {}, options: {acl.default_policy: allow}}
     up:
     - effect: servers will issue tokens, and still allow requests without a token
-      text: "Enable ACLs, and allow everything. Upgrade, and wait for the server-acl-init job:"
+      text: "Enable ACLs, and allow everything. Upgrade, and wait for the server-acl-init Job:"
       after:
       - {text: "Restart the mesh workloads right away, so that they log in. Until then, DNS lookups through their proxies will fail.", only: mesh}
       - Give tokens to your own programs that call Consul's API.

@@ -411,7 +411,7 @@ labelSelector: &labelSelector
         properties:
           key: {type: string, description: Key of the label.}
           operator: {enum: [In, NotIn, Exists, DoesNotExist], description: How the label is compared.}
-          values: {type: array, items: {type: string}, description: Values for In and NotIn.}
+          values: {type: array, items: {type: string}, description: Label values for the In and NotIn operators.}
 
 selectorOrText:
   <<: *labelSelector
@@ -434,7 +434,7 @@ nodeSelectorRequirements:
     properties:
       key: {type: string, description: Key of the label or path of the field.}
       operator: {enum: [In, NotIn, Exists, DoesNotExist, Gt, Lt], description: How the label or field is compared.}
-      values: {type: array, items: {type: string}, description: Values to compare with.}
+      values: {type: array, items: {type: string}, description: Values to compare the label or field with.}
 
 podAffinityTerm:
   title: pod affinity term
@@ -442,8 +442,8 @@ podAffinityTerm:
   required: [topologyKey]
   properties:
     labelSelector: {$ref: "#/$defs/labelSelector", description: Selects the pods that the rule applies to.}
-    matchLabelKeys: {type: array, items: {type: string}, description: Labels whose values must equal the new pod's.}
-    mismatchLabelKeys: {type: array, items: {type: string}, description: Labels whose values must differ from the new pod's.}
+    matchLabelKeys: {type: array, items: {type: string}, description: Label keys; the rule applies only to pods with the same values for these labels as the new pod.}
+    mismatchLabelKeys: {type: array, items: {type: string}, description: Label keys; the rule applies only to pods whose values for these labels differ from the new pod's.}
     namespaceSelector: {$ref: "#/$defs/labelSelector", description: Selects the namespaces to search for matching pods.}
     namespaces: {type: array, items: {type: string}, description: Namespaces to search for matching pods.}
     topologyKey: {type: string, description: Node label that defines the topology domain.}
@@ -482,7 +482,7 @@ affinity:
           properties:
             nodeSelectorTerms:
               type: array
-              description: Terms of which at least one must match.
+              description: Node selector terms; a node must match at least one.
               items: {$ref: "#/$defs/nodeSelectorTerm"}
         preferredDuringSchedulingIgnoredDuringExecution:
           type: array
@@ -552,7 +552,7 @@ topologySpreadConstraints:
       topologyKey: {type: string, description: Node label that defines the topology domain.}
       whenUnsatisfiable: {enum: [DoNotSchedule, ScheduleAnyway], description: What the scheduler does if the constraint cannot be met.}
       labelSelector: {$ref: "#/$defs/labelSelector", description: The pods that are counted.}
-      matchLabelKeys: {type: array, items: {type: string}, description: Labels whose values must equal the new pod's to count.}
+      matchLabelKeys: {type: array, items: {type: string}, description: Label keys; only pods with the same values for these labels as the new pod are counted.}
       minDomains: {type: integer, minimum: 1, maximum: 2147483647, description: Minimum number of eligible domains.}
       nodeAffinityPolicy: {enum: [Honor, Ignore], description: Whether node affinity limits the eligible domains.}
       nodeTaintsPolicy: {enum: [Honor, Ignore], description: Whether taints limit the eligible domains.}
@@ -563,7 +563,7 @@ topologySpreadConstraints:
         labelSelector: {matchLabels: {app: consul, component: server}}
   defaultSnippets:
     - label: spread over zones
-      description: At most one pod more in one zone than in another
+      description: Spread pods evenly across zones
       body:
         - maxSkew: 1
           topologyKey: topology.kubernetes.io/zone
@@ -604,15 +604,15 @@ resources: &resources
         memory:
           $ref: "#/$defs/quantity"
           description: >-
-            Memory limit for {subject}. Above it, the container is OOM-killed and restarted; null sets no limit.
+            Memory limit for {subject}. Above the limit, the container is OOM-killed and restarted; null sets no limit.
           examples: [512Mi]
         cpu:
           $ref: "#/$defs/quantity"
-          description: CPU limit for {subject}. Above it, the container is throttled; null sets no limit.
+          description: CPU limit for {subject}. Above the limit, the container is throttled; null sets no limit.
           examples: ["1"]
         ephemeral-storage:
           $ref: "#/$defs/quantity"
-          description: Local ephemeral storage limit for {subject}. Above it, the pod is evicted.
+          description: Local ephemeral storage limit for {subject}. Above the limit, the pod is evicted.
           examples: [2Gi]
       # extended resources have a domain prefix, which distinguishes them from misspelled keys
       patternProperties:
@@ -672,7 +672,7 @@ podSecurityContext:
   description: Pod-level security context (`securityContext`), which applies to all containers.
   type: [object, "null"]
   properties:
-    runAsNonRoot: {type: [boolean, "null"], description: "Whether {subject} must run as a non-root user to be started."}
+    runAsNonRoot: {type: [boolean, "null"], description: "Whether {subject} must run as a non-root user."}
     runAsGroup: {type: [integer, "null"], minimum: 0, maximum: 2147483647, description: "Group ID that the processes of {subject} run as."}
     runAsUser: {type: [integer, "null"], minimum: 0, maximum: 2147483647, description: "User ID that the processes of {subject} run as."}
     fsGroup: {type: [integer, "null"], minimum: 0, maximum: 2147483647, description: "Group ID that owns the volumes of {subject}, making them writable."}
@@ -702,7 +702,7 @@ containerSecurityContext:
     allowPrivilegeEscalation: {type: boolean, description: Whether a process may gain more privileges than its parent.}
     privileged: {type: boolean, description: Whether the container has all privileges of the host.}
     readOnlyRootFilesystem: {type: boolean, description: Whether the root file system is read-only.}
-    runAsNonRoot: {type: [boolean, "null"], description: Whether the container must run as a non-root user to be started.}
+    runAsNonRoot: {type: [boolean, "null"], description: Whether the container must run as a non-root user.}
     runAsGroup: {type: [integer, "null"], minimum: 0, maximum: 2147483647, description: Group ID of the processes.}
     runAsUser: {type: [integer, "null"], minimum: 0, maximum: 2147483647, description: User ID of the processes.}
     capabilities:
@@ -713,7 +713,7 @@ containerSecurityContext:
         drop: {type: array, items: {type: string}, description: Capabilities to drop; ALL drops every capability.}
     procMount: {enum: [Default, Unmasked], description: How /proc is mounted.}
     seLinuxOptions: {$ref: "#/$defs/seLinuxOptions", description: SELinux labels.}
-    seccompProfile: {$ref: "#/$defs/securityProfile", description: System calls that are allowed.}
+    seccompProfile: {$ref: "#/$defs/securityProfile", description: Seccomp profile that restricts system calls.}
     appArmorProfile: {$ref: "#/$defs/securityProfile", description: AppArmor profile.}
     windowsOptions: {$ref: "#/$defs/windowsOptions", description: Options for Windows nodes.}
   examples:
@@ -750,7 +750,7 @@ volume:
       items:
         type: object
         properties:
-          key: {type: string, description: Key in the object.}
+          key: {type: string, description: Key in the Secret or ConfigMap.}
           path: {type: string, description: File path relative to the mount point.}
     load: {type: [boolean, "null"], description: Whether Consul reads the mounted files as configuration.}
   required: [type, name]
@@ -853,7 +853,7 @@ envVar:
           properties:
             containerName: {type: string, description: Name of the container.}
             resource: {type: string, description: The request or limit to select.}
-            divisor: {$ref: "#/$defs/quantity", description: Unit of the result.}
+            divisor: {$ref: "#/$defs/quantity", description: Unit in which the request or limit is expressed.}
         configMapKeyRef: {$ref: "#/$defs/keyRef", description: A key of a ConfigMap.}
         secretKeyRef: {$ref: "#/$defs/keyRef", description: A key of a Secret.}
         fileKeyRef:
@@ -871,7 +871,7 @@ keyRef:
   required: [key]
   properties:
     name: {type: string, description: Name of the object.}
-    key: {type: string, description: Key in the object.}
+    key: {type: string, description: Key in the Secret or ConfigMap.}
     optional: {type: boolean, description: Whether the object or key may be missing.}
 
 container:
@@ -889,7 +889,7 @@ container:
     env: {type: array, items: {$ref: "#/$defs/envVar"}, description: Environment variables.}
     envFrom:
       type: array
-      description: Objects whose keys all become environment variables.
+      description: Secrets and ConfigMaps whose keys all become environment variables.
       items:
         type: object
         properties:
@@ -918,11 +918,11 @@ container:
         required: [name, mountPath]
         properties:
           name: {type: string, description: Name of the volume.}
-          mountPath: {type: string, description: Path in the container.}
+          mountPath: {type: string, description: Path in the container at which the volume appears.}
           mountPropagation: {enum: [None, HostToContainer, Bidirectional], description: How mounts propagate between the host and the container.}
           readOnly: {type: boolean, description: Whether the mount is read-only.}
           recursiveReadOnly: {enum: [Disabled, IfPossible, Enabled], description: Whether nested mounts are also read-only.}
-          subPath: {type: string, description: Path in the volume.}
+          subPath: {type: string, description: Path within the volume to mount instead of its root.}
           subPathExpr: {type: string, description: "Path in the volume, with environment variables expanded."}
     volumeDevices:
       type: array
@@ -932,8 +932,8 @@ container:
         required: [name, devicePath]
         properties:
           name: {type: string, description: Name of the volume.}
-          devicePath: {type: string, description: Path in the container.}
-    livenessProbe: {$ref: "#/$defs/probe", description: Probe that restarts the container when it fails.}
+          devicePath: {type: string, description: Path in the container at which the volume appears.}
+    livenessProbe: {$ref: "#/$defs/probe", description: Liveness probe; the kubelet restarts the container if the probe fails.}
     readinessProbe: {$ref: "#/$defs/probe", description: Probe that determines whether the pod receives traffic.}
     startupProbe: {$ref: "#/$defs/probe", description: Probe that must succeed before the other probes start.}
     lifecycle:
@@ -1038,14 +1038,14 @@ additionalSpec:
     sessionAffinity: {enum: [None, ClientIP], description: Whether a client is always routed to the same pod.}
     sessionAffinityConfig:
       type: object
-      description: Details of session affinity.
+      description: Session affinity options.
       properties:
         clientIP:
           type: object
           description: Options for ClientIP affinity.
           properties:
             timeoutSeconds: {type: integer, minimum: 1, maximum: 86400, description: Seconds that an idle client stays bound to its pod.}
-    trafficDistribution: {type: string, description: Which pods are preferred.}
+    trafficDistribution: {type: string, description: "Preference for routing traffic to nearby pods, such as pods in the client's zone."}
     type: {$ref: "#/$defs/serviceType"}
   examples:
     - {externalTrafficPolicy: Local}
@@ -1088,7 +1088,7 @@ podVolume:
             type: object
             required: [key, path]
             properties:
-              key: {type: string, description: Key in the object.}
+              key: {type: string, description: Key in the Secret or ConfigMap.}
               path: {type: string, description: File path relative to the mount point.}
               mode: {type: integer, description: Permissions of the file.}
         defaultMode: {type: integer, description: Permissions of the files.}
@@ -1098,10 +1098,10 @@ podVolume:
     emptyDir: {type: object, description: An empty directory that lives as long as the pod.}
     ephemeral: {type: object, description: A volume that is created and deleted with the pod.}
     hostPath: {type: object, description: A path on the node.}
-    image: {type: object, description: The files of an image.}
+    image: {type: object, description: A volume with the contents of a container image.}
     nfs: {type: object, description: An NFS share.}
     persistentVolumeClaim: {type: object, description: An existing PVC.}
-    projected: {type: object, description: Several sources in one directory.}
+    projected: {type: object, description: "A volume that combines several sources, such as Secrets and ConfigMaps, in one directory."}
     secret:
       type: object
       description: Files from a Secret.

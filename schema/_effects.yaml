@@ -13,7 +13,8 @@ immutable:
 - kinds: [DaemonSet, Deployment]
   fields: [spec.selector]
   reason: the selector of a $kind is immutable
-  workaround: delete it, then upgrade. With --cascade=orphan, the old pods will keep running until you delete them
+  workaround: >-
+    delete the object, then upgrade. With --cascade=orphan, the old pods will keep running until you delete them
   run: &delete [$delete]
   source: "Kubernetes: Deployments, “Label selector updates”; validation of apps/v1 updates"
 - kinds: [StatefulSet]
@@ -40,15 +41,15 @@ immutable:
 - kinds: [ClusterRoleBinding, RoleBinding]
   fields: [roleRef]
   reason: the roleRef of a $kind is immutable
-  workaround: &again delete it, then upgrade to recreate it
+  workaround: &again delete the object, then upgrade to recreate it
   run: *delete
   source: "Kubernetes: Using RBAC Authorization, “RoleBinding and ClusterRoleBinding”"
 - kinds: [CustomResourceDefinition]
   fields: [spec.group, spec.scope, spec.names.kind, spec.names.plural]
   reason: $field of a CRD is immutable
   workaround: >-
-    export all its custom resources and verify the export. Then delete the CRD, which deletes the custom resources,
-    upgrade, and recreate them
+    export all custom resources of the CRD and verify the export. Then delete the CRD, which also deletes the custom
+    resources. Upgrade, and recreate the custom resources
   source: "Kubernetes: Versions in CustomResourceDefinitions; validation of apiextensions/v1 updates"
 - kinds: [Secret]
   fields: [type]
@@ -106,7 +107,9 @@ effects:
     source: "Consul: Admin partitions on Kubernetes"
   endpoint-changed:
     consequence: reloads
-    reason: agents and datacenters outside this Kubernetes cluster will lose their connections if they use its old type or ports
+    reason: >-
+      agents and datacenters outside this Kubernetes cluster will lose their connections if they use the Service's old
+      type or ports
     needs_operator: true
   pvcs-deleted-on-uninstall:
     consequence: reloads
@@ -115,7 +118,7 @@ effects:
     source: "Kubernetes: StatefulSets, “PersistentVolumeClaim retention”"
   pvcs-deleted-on-scale-down:
     consequence: reloads
-    reason: from now on, scaling down, also to 0, will delete the PVCs and data of the removed pods (whenScaled)
+    reason: from now on, scaling down, including to 0, will delete the PVCs and data of the removed pods (whenScaled)
     needs_operator: true
     source: "Kubernetes: StatefulSets, “PersistentVolumeClaim retention”"
   pod:
@@ -127,7 +130,8 @@ effects:
   service:
     consequence: refused
     reason: $subject is immutable
-    workaround: delete the Service, then upgrade. It will be unreachable in between, and will get a new IP address
+    workaround: >-
+      delete the Service, then upgrade. The Service will be unreachable until the upgrade, and will get a new IP address
     run: *delete
     source: "Kubernetes: Service, and the validation of core/v1 Service updates"
   service-keeps:
@@ -157,7 +161,7 @@ effects:
   pvc-template-shrinks:
     consequence: refused
     reason: *pvc-templates
-    workaround: none in place, because a PVC cannot shrink. Keep the size, or copy the data to a new StatefulSet
+    workaround: keep the size, or copy the data to a new StatefulSet, because a PVC cannot shrink
     source: *stateful-set
   server-storage:
     consequence: refused
@@ -188,7 +192,7 @@ effects:
     needs_operator: true
   rollback-loses-data:
     consequence: nothing
-    reason: "a rollback will delete it and lose data: $reason"
+    reason: "a rollback will delete this object and lose data: $reason"
     needs_operator: true
   job-runs-again: &job-runs-again
     consequence: reloads
@@ -205,11 +209,11 @@ effects:
     needs_operator: true
   removed-kept:
     consequence: nothing
-    reason: "Helm will not delete it (helm.sh/resource-policy: keep)"
+    reason: "Helm will not delete this object (helm.sh/resource-policy: keep)"
     source: "Helm: Chart Development Tips"
   removed-hook:
     consequence: nothing
-    reason: Helm will not delete it, because it is a hook
+    reason: Helm will not delete this object, because it is a hook
     source: "Helm: Chart Hooks"
   removed-CustomResourceDefinition:
     consequence: loses-data
@@ -219,7 +223,7 @@ effects:
     source: "Kubernetes: Extend the Kubernetes API with CustomResourceDefinitions, “Delete a CustomResourceDefinition”"
   removed-PersistentVolumeClaim:
     consequence: loses-data
-    reason: the PVC will be deleted, and so will its volume unless its reclaim policy is Retain
+    reason: the PVC will be deleted, along with its volume unless the volume's reclaim policy is Retain
     workaround: keep the PVC by annotating it before the upgrade
     run: [$keep]
     source: "Kubernetes: Persistent Volumes, “Reclaiming”"
@@ -251,8 +255,8 @@ effects:
     source: *deletion
   becomes-hook:
     consequence: nothing
-    reason: &becomes-hook the object becomes a hook, so Helm will delete it at the end of the upgrade
-    workaround: &twice upgrade twice; the second upgrade will recreate it
+    reason: &becomes-hook the object will become a hook, so Helm will delete it at the end of the upgrade
+    workaround: &twice upgrade twice; the second upgrade will recreate the object
     source: *deletion
   becomes-lasting-hook:
     consequence: refused
@@ -261,7 +265,7 @@ effects:
     source: *deletion
   was-deleted:
     consequence: nothing
-    reason: the object was a hook, which Helm deleted after it succeeded, and now belongs to the release
+    reason: the object will become part of the release; it used to be a hook that Helm deleted on success
     source: *deletion
   was-job:
     consequence: refused
@@ -273,7 +277,7 @@ effects:
     consequence: refused
     reason: *was-hook
     # it may hold data, so it is not deleted
-    workaround: mark it as part of the release, then upgrade
+    workaround: mark the object as part of the release, then upgrade
     run: [$annotate, $label]
     source: *ownership
 

@@ -37,7 +37,8 @@ bad-tag:
 byte-order-mark:
   weight: refused
   about: whole text
-  text: The file contains a byte order mark after its start, where the mark becomes part of a key. Remove it.
+  text: >-
+    The file contains a byte order mark that is not at the start, so the mark becomes part of a key. Remove the mark.
   hint: remove the invisible character U+FEFF, which often comes from concatenating files
 digits-lost:
   weight: unwise
@@ -102,16 +103,17 @@ secret-in-values:
   about: chart
   text: >-
     The values or patches contain a token, password, key or license in plain text, visible to anyone who can read the
-    chart. Move it to a Kubernetes Secret.
+    chart. Move the secret to a Kubernetes Secret.
 redacted-value:
   weight: harmful
   about: chart
   text: The value was copied from chartgen output in which a secret was redacted.
-  hint: restore the secret; `chartgen values --show-secrets` prints values with their secrets
+  hint: restore the secret; `chartgen values --show-secrets` prints the values without redaction
 lost-by-helm:
   weight: unwise
   about: text
-  text: Helm drops an empty value at the end of a --set flag if the value is in a new list item. chartgen keeps it.
+  text: >-
+    Helm drops an empty value at the end of a --set flag if the value is in a new list item. chartgen keeps the value.
   hint: end the flag with a comma so that Helm keeps the value
 merge-after-key:
   weight: unwise
@@ -154,7 +156,9 @@ nothing-checked:
 old-values-wrong:
   weight: note
   about: chart
-  text: The old values in a comparison have errors that the official chart accepts. The new values may fix them.
+  text: >-
+    The old values in a comparison have errors that the official chart accepts. These errors may already be fixed in the
+    new values.
 stdin-twice:
   weight: refused
   about: setup
@@ -212,7 +216,7 @@ needs-helm-engine:
 bad-epoch:
   weight: refused
   about: setup
-  text: SOURCE_DATE_EPOCH sets the timestamps in index.yaml. It must be a number of seconds since 1970.
+  text: SOURCE_DATE_EPOCH sets the timestamps in index.yaml. The variable must be a number of seconds since 1970.
 bad-index:
   weight: refused
   about: setup
@@ -232,13 +236,13 @@ cannot-be-rebuilt:
   weight: refused
   about: chart
   text: >-
-    `chartgen verify` rebuilds a chart from the values stored in it, but the values are invalid. They were modified
-    after the build.
+    `chartgen verify` rebuilds a chart from the values stored in it, but those values are invalid because they were
+    modified after the build.
   hint: the chart's values.yaml was modified after the build
 cannot-be-signed:
   weight: refused
   about: setup
-  text: Helm signs archives with a secret key from a keyring. It cannot find or unlock the specified key.
+  text: Helm signs archives with a secret key from a keyring. Helm cannot find or unlock the specified key.
   hint: >-
     pass --passphrase-file if the key has a passphrase; to export a keyring for Helm, run `gpg --export-secret-keys >
     FILE`
@@ -256,8 +260,8 @@ newer-format:
   weight: refused
   about: setup
   text: >-
-    chartgen stores a format number in charts, in `*.adopted.yaml` and optionally in `chartgen.yaml`. It can read older
-    formats, but not newer formats.
+    chartgen stores a format number in charts, in `*.adopted.yaml` and optionally in `chartgen.yaml`. This file uses a
+    newer format than the installed chartgen can read.
   hint: upgrade chartgen; `chartgen --version` prints the installed version
 not-compiled:
   weight: refused
@@ -309,7 +313,7 @@ registry-login:
 registry-refuses:
   weight: refused
   about: setup
-  text: The registry rejected the chart. The message includes its response.
+  text: The registry rejected the chart. The message includes the registry's response.
 registry-unreachable:
   weight: refused
   about: setup
@@ -318,9 +322,9 @@ signature-missing:
   weight: refused
   about: chart
   text: >-
-    The chart declares a signing key (`chartgen build --sign-key`), which Artifact Hub displays, but it has no signature
-    to verify.
-  hint: sign it with --sign, --key and --keyring
+    The chart declares a signing key (`chartgen build --sign-key`), which Artifact Hub displays, but the chart is not
+    signed.
+  hint: sign the chart with --sign, --key and --keyring
 signature-of-another:
   weight: refused
   about: chart
@@ -330,7 +334,8 @@ signature-of-another:
 version-published:
   weight: refused
   about: chart
-  text: chartgen never overwrites a published version with different content, because it may already be installed.
+  text: >-
+    chartgen never overwrites a published version with different content, because that version may already be installed.
 
 # ---------------------------------------------------------------- image names
 bad-digests:
@@ -377,8 +382,8 @@ incompatible-image:
   about: object
   text: >-
     A container uses a command, flag or agent option that its image version does not support, so it will exit at
-    startup. Images with a custom tag or only a digest are not checked. If the tag is inconclusive, the finding is a
-    warning.
+    startup. Images with a custom tag or only a digest are not checked. If the tag does not settle whether the image has
+    the feature, the finding is a warning.
 pod-not-restricted:
   weight: unwise
   about: object
@@ -428,8 +433,8 @@ no-baseline:
   weight: refused
   about: chart
   text: >-
-    A baseline contains the objects that are currently deployed. It can be manifests, a chart, or the `*.adopted.yaml`
-    file that a build saves next to the values.
+    A baseline contains the objects that are currently deployed. Pass manifests, a chart, or the `*.adopted.yaml` file
+    that a build saves next to the values.
   expected: the manifests of a Helm release, a chart, or a *.adopted.yaml file
   hint: to print the manifests of a Helm release, run `helm get manifest RELEASE -n NAMESPACE`
 baseline-without-release:
@@ -449,7 +454,7 @@ ignore-unused:
   weight: unwise
   about: no effect
   text: >-
-    An ignore comment matches no finding. Remove the comment if the problem is fixed. Errors that every chart rejects
+    An ignore comment matches no finding. Remove the comment if the problem is fixed. Errors that prevent a build
     cannot be ignored.
 
 # ---------------------------------------------------------------- the build file, chartgen.yaml
@@ -481,7 +486,7 @@ install-values-not-compared:
   weight: unwise
   about: chart
   text: >-
-    The chart has install-time values, and `diff` does not know how the Helm release sets them. It uses the chart's
+    The chart has install-time values, and `diff` does not know how the Helm release sets them. `diff` uses the chart's
     defaults, so it reports each value that the release overrides as a change, although `helm upgrade` keeps that value.
 chart-stale:
   weight: refused
@@ -494,7 +499,7 @@ chart-twice:
   about: chart
   text: Two charts in `chartgen.yaml` have the same name and output directory.
   expected: a unique name for each chart in a directory
-  hint: add a variable from the values paths to name or output
+  hint: use a variable from the values paths in `name` or `output`
 no-deciding-layer:
   weight: refused
   about: chart
@@ -574,13 +579,13 @@ too-many-findings:
 setting-of-other-release:
   weight: harmful
   about: key
-  text: The key exists only for a different Consul version than the chart is built for.
+  text: The key does not exist in the Consul version that the chart is built for.
 key-not-in-chart:
   weight: harmful
   about: key
   text: >-
-    The pinned version of the official chart silently ignores this key. Only later chart versions, or only charts that
-    chartgen compiles, have it.
+    The pinned version of the official chart silently ignores this key. The key exists only in later chart versions or
+    in charts that chartgen compiles.
 chart-version-assumed:
   weight: note
   about: chart
@@ -598,13 +603,13 @@ chart-outdated:
   about: chart
   text: >-
     The pinned chart version runs images with known vulnerabilities (CVEs) that apply to these values, or a newer chart
-    exists. The hint lists the chart versions to install, in order.
+    version is available. The hint lists the chart versions to install, in order.
 upgrade-step:
   weight: note
   about: chart
   text: >-
-    One step of the upgrade path, with the keys in your values that the new chart version no longer reads, and the
-    defaults that it changes.
+    This note describes one step of the upgrade path. It lists the keys in your values that the new chart version no
+    longer reads, and the defaults that it changes.
 unknown-key:
   weight: harmful
   about: key
@@ -626,13 +631,13 @@ encrypted-values:
 equals-default:
   weight: unwise
   about: no effect
-  text: The line has no effect, because the value is the same without it. `chartgen tidy` removes such lines.
+  text: The line has no effect, because removing it leaves the value unchanged. `chartgen tidy` removes such lines.
 default-changed:
   weight: unwise
   about: chart
   text: >-
     The default for this key depends on the chart version. `chartgen migrate --from CHART_VERSION` reports the defaults
-    that change in an upgrade from that version, and how to keep them.
+    that change in an upgrade from that version, and how to keep the old defaults.
 values-of-a-parent-chart:
   weight: harmful
   about: other file
@@ -656,8 +661,8 @@ dropped-by-kubernetes:
   weight: unwise
   about: object
   text: >-
-    The field depends on a feature gate that some clusters disable. Their API server accepts the object and silently
-    drops the field.
+    The field depends on a feature gate that some clusters disable. In those clusters, the API server accepts the object
+    and silently drops the field.
 refused-by-kubernetes:
   weight: harmful
   about: object
@@ -674,7 +679,7 @@ release-too-large:
   about: chart
   text: >-
     Helm stores a release's chart, values and manifest in one Secret, which is limited to 1 MiB. A typical chart uses
-    about a sixth of that.
+    about a sixth of that limit.
 text-respelt:
   weight: unwise
   about: chart
@@ -702,7 +707,7 @@ kubernetes-schemas-missing:
 kubernetes-unknown:
   weight: refused
   about: chart
-  text: chartgen does not recognize this Kubernetes version. It is too new or does not exist.
+  text: chartgen does not recognize this Kubernetes version. The version is newer than chartgen or does not exist.
 kubernetes-too-old:
   weight: refused
   about: chart
@@ -781,5 +786,5 @@ harmful-upgrade:
   weight: unwise
   about: chart
   text: >-
-    Upgrading the running Helm release to this chart will be rejected by Kubernetes, lose data or lose quorum. `chartgen
-    diff` prints a safe procedure.
+    Upgrading the running Helm release to this chart will fail, lose data or lose quorum. `chartgen diff` prints a safe
+    procedure.

@@ -58,8 +58,8 @@ files: [
 
 # top-level keys that identify files without values
 contents:
-  charts: {description: a chartgen build file, hint: "run the command from its directory without passing the file"}
-  patches: {description: a patches file, hint: "pass it with --patches, and pass values files with -f"}
-  objects: {description: a patches file, hint: "pass it with --patches, and pass values files with -f"}
+  charts: {description: a chartgen build file, hint: "run the command from the file's directory, without passing the file"}
+  patches: {description: a patches file, hint: "pass the file with --patches, and pass values files with -f"}
+  objects: {description: a patches file, hint: "pass the file with --patches, and pass values files with -f"}
   releases: {description: a helmfile, hint: ""}
   apiVersion: {description: a chart metadata file, hint: "pass the chart's values.yaml instead"}

@@ -28,7 +28,7 @@ apiGateway:
   enabled_key: enabled
 apiGateway.enabled:
   last: 1.4.10
-  why: the injector manages API gateways whenever it is enabled
+  why: the injector manages API gateways whenever connectInject.enabled is true
   advice: remove it; keep connectInject.enabled set to true
   drop: true
   unless: {connectInject.enabled: false}
@@ -259,7 +259,7 @@ controller.aclToken:
 controller.logLevel:
   last: 0.49.8
   why: the controllers share the injector's log
-  advice: remove it; connectInject.logLevel sets the log level for both
+  advice: remove it; connectInject.logLevel sets the log level of the injector and the controllers
   drop: true
 controller.replicas:
   last: 0.49.8

@@ -10,7 +10,7 @@ properties:
     $ref: "#/$defs/name"
     description: >-
       Replaces `consul` in the `app` label of every object and in names derived from the release name. Selectors are
-      immutable, so Kubernetes rejects a change on a running release.
+      immutable, so Kubernetes rejects a change to this value on a running release.
   fullnameOverride:
     $ref: "#/$defs/name"
     description: >-

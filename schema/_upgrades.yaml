@@ -53,7 +53,9 @@
   - what: Consul Enterprise will register a service with all ports of its pod instead of only the first port.
     when: facts.connect_inject and enterprise
     before:
-    - To keep one port, and to be ready for 2.1, set the annotation consul.hashicorp.com/connect-service-port on pods with several ports.
+    - >-
+      To register only one port and prepare for Consul 2.1, set the annotation consul.hashicorp.com/connect-service-port
+      on pods with several ports.
     after: [Check the registration of a service whose pods have several ports.]
     source: D, C
 
@@ -116,7 +118,7 @@
     when: facts.acls
     before: [Move Consul components that run in other namespaces into the release's namespace.]
     after:
-    - Check that the server-acl-init job has succeeded. While server.updatePartition is above 0, it waits for the last step.
+    - Check that the server-acl-init Job has succeeded. The Job does not run until server.updatePartition is 0.
     - >-
       Components that were once enabled and are now disabled keep a binding rule that accepts logins from any namespace. Delete these
       rules from the auth method whose name ends with -k8s-component-auth-method.
@@ -142,7 +144,7 @@
 
   - what: New pods will redirect their traffic with nftables instead of iptables.
     when: facts.connect_inject and values.connectInject.transparentProxy.defaultEnabled
-    before: ["Check that all nodes run Linux 5.2 or later, for nftables."]
+    before: ["Check that all nodes run Linux 5.2 or later, which the nftables rules require."]
     after: [Start one new injected pod on each kind of node.]
     source: D
 
@@ -235,7 +237,7 @@
 
   - what: The Service of each terminating gateway will select only its own pods, instead of the pods of all terminating gateways.
     when: facts.terminating_gateways and (values.terminatingGateways.gateways or []) | length > 1
-    before: ["Check that each terminating gateway serves what its callers expect: its Service will select only its own pods."]
+    before: ["Check that callers use the Service of the right terminating gateway, because each Service will select only that gateway's pods."]
     source: C
 
   - what: Agents will offer a post-quantum key exchange on all interfaces with TLS 1.3.
@@ -245,14 +247,15 @@
     rollback: [Remove tls_ecdh_curves from the agents' configuration.]
     source: D, rollback I
 
-  - what: The injector will get permission to modify more kinds, such as Deployments, StatefulSets and Services.
+  - what: >-
+      The injector will get permission to modify more resource kinds, such as Deployments, StatefulSets and Services.
     when: facts.connect_inject
-    before: ["If your cluster's policies require it, have the injector's broader ClusterRole approved."]
+    before: [Get approval for the injector's broader ClusterRole if your cluster's policies require approval.]
     source: C
 
   - what: The Consul image has nft instead of iptables.
     when: values.server.extraContainers or values.client.extraContainers
-    before: ["Update your scripts that use iptables in the Consul image, which has nft instead."]
+    before: ["If your scripts run iptables in the Consul image, switch them to nft."]
     source: D
 
   - what: Some requirements can only be checked in the cluster.

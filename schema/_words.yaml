@@ -142,7 +142,8 @@ instead:
 
 # lists of names where users often write name-value pairs, and where the values belong
 names_only:
-  connectInject.apiGateway.managedGatewayClass.copyAnnotations.service.annotations: set the values on the Gateway
+  connectInject.apiGateway.managedGatewayClass.copyAnnotations.service.annotations: >-
+    set the annotation values on the Gateway
 
 # common spellings of values
 values:

@@ -32,7 +32,7 @@ pasted_text:
   - pattern: '(?m)(?P<before>^[^#:\n]*:|^ *)(?P<it>[\u00a0\u1680\u2000-\u200b\u202f\u205f\u2060\u3000])[\u00a0\u1680\u2000-\u200b\u202f\u205f\u2060\u3000 ]*'
     replacement: '\g<before> '
     message: YAML does not treat a non-breaking space as whitespace
-    hint: replace it with a regular space; text copied from a web page often contains non-breaking spaces
+    hint: replace the character with a regular space; text copied from a web page often contains non-breaking spaces
   - pattern: '(?m)(?P<before>^ *[\w./-]+)(?P<it>[：﹕])'
     replacement: '\g<before>: '
     message: YAML does not treat this character as a colon

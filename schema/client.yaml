@@ -8,7 +8,7 @@ properties:
     default: false
     description: >-
       Runs a client agent on every node (a DaemonSet); "-" inherits `global.enabled`. Sidecars and catalog sync connect
-      directly to the servers, so enable it only for applications that need a node-local agent.
+      directly to the servers, so enable client agents only for applications that need a node-local agent.
   logLevel:
     $ref: "#/$defs/logLevel"
     default: ""
@@ -26,7 +26,8 @@ properties:
       Addresses, hostnames or cloud auto-join strings for the client agents to join (`-retry-join`). null joins this
       release's servers; `externalServers.hosts` is not used for joining. To join servers of another release in this
       cluster, use `provider=k8s namespace=consul label_selector="app=consul,component=server"`; the chart then allows
-      the client agents to list pods in that namespace. Without `namespace=`, they search the `default` namespace.
+      the client agents to list pods in that namespace. Without `namespace=`, the client agents search the `default`
+      namespace.
     examples:
       - ['provider=k8s namespace=consul label_selector="app=consul,component=server"']
       - ["provider=aws tag_key=consul tag_value=server", 10.0.0.10]
@@ -34,7 +35,8 @@ properties:
     $ref: "#/$defs/optionalHostPath"
     default: null
     description: >-
-      Directory on the node for the agent's data, so that it survives pod restarts; null uses an `emptyDir` volume.
+      Directory on the node for the agent's data, so that the data survives pod restarts; null uses an `emptyDir`
+      volume.
     examples: [/opt/consul/data]
   grpc:
     type: boolean
@@ -145,7 +147,8 @@ properties:
     items: {$ref: "#/$defs/container"}
     default: []
     description: >-
-      Additional containers for each client pod, in the format of a pod's `containers`. They run on every node.
+      Additional containers for each client pod, in the format of a pod's `containers`. The containers run on every node
+      that has a client agent.
     examples:
       - [{name: sidecar, image: "busybox:1.36", command: [sleep, infinity]}]
   tolerations:
@@ -209,7 +212,7 @@ properties:
     $ref: "#/$defs/probe"
     default: {}
     description: >-
-      Liveness probe for the client agents (`livenessProbe`); an empty map adds no probe. It is used verbatim, so
+      Liveness probe for the client agents (`livenessProbe`); an empty map adds no probe. The probe is used verbatim, so
       specify the handler as well as the timings.
     examples:
       - {tcpSocket: {port: 8301}, initialDelaySeconds: 60, periodSeconds: 10, failureThreshold: 5}

@@ -13,7 +13,7 @@ properties:
     $ref: '#/$defs/replicas'
     default: 1
     description: >-
-      Number of injector pods. All of them serve the webhook, and an elected leader runs the controllers. With
+      Number of injector pods. All pods serve the webhook, and an elected leader runs the controllers. With
       `failurePolicy: Fail`, no pod can start while a single replica is down, so use 3 for high availability.
   image:
     $ref: '#/$defs/optionalImage'
@@ -56,15 +56,14 @@ properties:
         $ref: "#/$defs/intOrPercent"
         default:
         description: >-
-          Number or percentage of injector pods that may be unavailable at once. null derives it from `replicas` (less
-          than half); with 1 or 2 replicas that is 0, which blocks node drains.
+          Number or percentage of injector pods that may be unavailable at once. null derives the number from `replicas`
+          (less than half); with 1 or 2 replicas the result is 0, which blocks node drains.
         examples: [1, "50%"]
       minAvailable:
         $ref: "#/$defs/intOrPercent"
         default:
         description: >-
-          Number or percentage of injector pods that must stay available. If set, it is used instead of
-          `maxUnavailable`.
+          Number or percentage of injector pods that must stay available. Takes precedence over `maxUnavailable`.
         examples: [2, "50%"]
   apiGateway:
     description: >-
@@ -74,8 +73,8 @@ properties:
         type: boolean
         default: true
         description: >-
-          Installs the Kubernetes Gateway API CRDs along with Consul's gateway CRDs. Disable it if the cluster or
-          another product provides them.
+          Installs the Kubernetes Gateway API CRDs along with Consul's gateway CRDs. Set it to false if the cluster or
+          another product provides the Gateway API CRDs.
       manageNonStandardCRDs:
         type: boolean
         default: false
@@ -118,11 +117,11 @@ properties:
                       - 'null'
                     items:
                       type: string
-                    description: Names of the annotations.
+                    description: Names of the annotations to copy from a Gateway to its Service.
                 default:
                 description: >-
-                  Annotations to copy from a Gateway to its Service, such as cloud load balancer options. Put their
-                  names under `annotations`, as a list or a YAML string.
+                  Annotations to copy from a Gateway to its Service, such as cloud load balancer options. Put the
+                  annotation names under `annotations`, as a list or a YAML string.
                 examples: [{annotations: [service.beta.kubernetes.io/aws-load-balancer-type]}]
           metrics:
             description: Prometheus metrics of API gateways.
@@ -207,7 +206,8 @@ properties:
             description: >-
               Offset added to listener ports below 1024 to get the container port, so that Envoy needs no privileges to
               bind it (`-map-privileged-container-ports`). For example, 8000 maps port 443 to 8443. 0 leaves ports
-              unchanged, unless `pods.restricted` is enabled, which uses 8000. The Service keeps the listener's port.
+              unchanged, except that `pods.restricted` then sets the offset to 8000. The Service keeps the listener's
+              port.
           resourceJob:
             description: >-
               The hook Job that creates the GatewayClass and its GatewayClassConfig on each install and upgrade.
@@ -239,8 +239,8 @@ properties:
         type: boolean
         default: false
         description: >-
-          Registers all named ports of a pod as ports of one service; mesh workloads require Consul Enterprise for this.
-          If false, new pods with several named ports are rejected unless the annotation
+          Registers all named ports of a pod as ports of one service; for mesh workloads, this requires Consul
+          Enterprise. If false, new pods with several named ports are rejected unless the annotation
           `consul.hashicorp.com/connect-service-port` selects one.
       conversionStrategy:
         type: string
@@ -275,8 +275,7 @@ properties:
         default: false
         description: >-
           Gives the CNI plugin a ServiceAccount token that the kubelet rotates, and keeps the plugin's kubeconfig on the
-          node up to date (`-autorotate-token`). If false, the plugin keeps using the token from when the installer
-          started.
+          node up to date (`-autorotate-token`). If false, the plugin keeps the token that the installer had at startup.
       tokenExpiration:
         type: integer
         minimum: 600
@@ -482,8 +481,8 @@ properties:
         $ref: "#/$defs/consulNamespace"
         default: default
         description: >-
-          Consul namespace for all mesh services when `mirroringK8S` is disabled (`-consul-destination-namespace`). It
-          is created if missing; `system`, `universal`, `operator` and `root` are reserved.
+          Consul namespace for all mesh services when `mirroringK8S` is disabled (`-consul-destination-namespace`). The
+          namespace is created if missing; `system`, `universal`, `operator` and `root` are reserved.
       mirroringK8S:
         type: boolean
         default: true
@@ -589,12 +588,12 @@ properties:
             memory:
             cpu:
         description: >-
-          CPU and memory for each sidecar (`-default-sidecar-proxy-…`); null sets none, so the namespace's defaults
-          apply. Changes apply when a pod is recreated.
+          CPU and memory for each sidecar (`-default-sidecar-proxy-…`); null sets no requests or limits, so the
+          namespace's defaults apply. Changes apply when a pod is recreated.
       lifecycle:
         description: >-
-          Sidecar lifecycle management: start before the application and stop after it. Without it, requests are dropped
-          while pods are replaced.
+          Lifecycle management, which starts the sidecar before the application and stops the sidecar last. Without
+          lifecycle management, requests are dropped while pods are replaced.
         properties:
           defaultEnabled:
             type: boolean
@@ -666,7 +665,7 @@ properties:
         default: false
         description: >-
           Runs the proxy as a native sidecar (`-default-enable-consul-dataplane-as-sidecar`), so that init containers
-          and Jobs can also use the mesh. If false, it runs as a regular container.
+          and Jobs can also use the mesh. If false, the proxy runs as a regular container.
       initialProbeCheckDelaySeconds:
         type: integer
         minimum: 0
@@ -685,7 +684,8 @@ properties:
         default: 10
         description: >-
           Consecutive probe failures after which the sidecar is considered unhealthy
-          (`-default-sidecar-probe-failure-threshold`). Together with the period, it limits the startup time.
+          (`-default-sidecar-probe-failure-threshold`). Together with `probeCheckPeriodSeconds`, this value limits the
+          startup time.
       probeCheckTimeoutSeconds:
         type: integer
         minimum: 0

@@ -17,8 +17,8 @@ properties:
     $ref: "#/$defs/serviceType"
     default: ClusterIP
     description: >-
-      Type of the Consul DNS Service. ClusterIP is enough for the cluster DNS; LoadBalancer or NodePort exposes it
-      outside the cluster.
+      Type of the Consul DNS Service. ClusterIP is enough for the cluster DNS; LoadBalancer or NodePort exposes Consul
+      DNS outside the cluster.
   clusterIP:
     type: [string, "null"]
     pattern: '^(None|(25[0-5]|2[0-4][0-9]|1[0-9]{2}|[1-9]?[0-9])(\.(25[0-5]|2[0-4][0-9]|1[0-9]{2}|[1-9]?[0-9])){3}|([0-9A-Fa-f]{1,4}:){7}[0-9A-Fa-f]{1,4}|([0-9A-Fa-f]{1,4}:){1,7}:|([0-9A-Fa-f]{1,4}:){1,6}:[0-9A-Fa-f]{1,4}|([0-9A-Fa-f]{1,4}:){1,5}(:[0-9A-Fa-f]{1,4}){1,2}|([0-9A-Fa-f]{1,4}:){1,4}(:[0-9A-Fa-f]{1,4}){1,3}|([0-9A-Fa-f]{1,4}:){1,3}(:[0-9A-Fa-f]{1,4}){1,4}|([0-9A-Fa-f]{1,4}:){1,2}(:[0-9A-Fa-f]{1,4}){1,5}|[0-9A-Fa-f]{1,4}:(:[0-9A-Fa-f]{1,4}){1,6}|:(:[0-9A-Fa-f]{1,4}){1,7}|::)?$'

@@ -37,20 +37,21 @@ properties:
     patternErrorMessage: a hostname such as server.dc1.consul
     default: null
     description: >-
-      Name to verify in the server certificate (`CONSUL_TLS_SERVER_NAME`), if it differs from the address in `hosts`.
+      Name to verify in the server certificate (`CONSUL_TLS_SERVER_NAME`), if the name differs from the address in
+      `hosts`.
     examples: [server.dc1.consul]
   useSystemRoots:
     type: boolean
     default: false
     description: >-
-      Verifies the server certificate against the system roots instead of `global.tls.caCert`. Use it if a public CA
+      Verifies the server certificate against the system roots instead of `global.tls.caCert`. Enable it if a public CA
       issued the certificate.
   k8sAuthMethodHost:
     $ref: "#/$defs/hostOrUrl"
     default: null
     description: >-
       Address of this cluster's Kubernetes API server, as reachable from the Consul servers (the auth method's `host`).
-      Required with ACLs, because the servers use it to validate ServiceAccount tokens.
+      Required with ACLs, because the servers call the API server to validate ServiceAccount tokens.
     examples: ["https://kubernetes.example.com:6443"]
   skipServerWatch:
     type: boolean

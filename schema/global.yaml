@@ -6,14 +6,14 @@ properties:
     type: boolean
     default: true
     description: >-
-      Installs the Kubernetes Gateway API CRDs that Consul's API gateway requires. Disable it if the cluster or another
-      chart already provides them, because two owners of one CRD conflict.
+      Installs the Kubernetes Gateway API CRDs that Consul's API gateway requires. Set it to false if the cluster or
+      another chart already provides these CRDs, because a CRD can have only one owner.
   enabled:
     type: boolean
     default: true
     description: >-
       Default for components whose `enabled` is "-", such as the servers and the UI. The injector is controlled
-      separately by `connectInject.enabled`, so it is still installed if only this value is false.
+      separately by `connectInject.enabled`, so setting only this value to false still installs the injector.
   logLevel:
     $ref: "#/$defs/logLevel"
     default: info
@@ -31,8 +31,8 @@ properties:
     $ref: "#/$defs/name"
     default: null
     description: >-
-      Name prefix for all objects; null derives it from the release name. Changing it later renames, and therefore
-      recreates, every object.
+      Name prefix for all objects; null derives the prefix from the release name. Changing the prefix later renames, and
+      therefore recreates, every object.
     examples: [consul]
   domain:
     type: string
@@ -119,7 +119,8 @@ properties:
             $ref: "#/$defs/vaultPath"
             default: ""
             description: >-
-              Vault Enterprise namespace that all pods log in to (`vault.hashicorp.com/namespace`); empty for the root.
+              Vault Enterprise namespace that all pods log in to (`vault.hashicorp.com/namespace`); empty uses the root
+              namespace.
             examples: [admin/consul]
           enabled:
             type: boolean
@@ -254,8 +255,8 @@ properties:
                     examples: [pki/issue/connect-injector]
   gossipEncryption:
     description: >-
-      Gossip (Serf) encryption between all servers and client agents, using one symmetric key. Either generate a key or
-      reference an existing one.
+      Gossip (Serf) encryption between all servers and client agents, using one symmetric key. Either set
+      `autoGenerate`, or reference an existing key with `secretName` and `secretKey`.
     properties:
       autoGenerate:
         type: boolean
@@ -357,7 +358,7 @@ properties:
           secretName:
             description: >-
               Secret with the CA's private key, which the TLS init Job uses to sign the server certificate. Client
-              agents do not need it with auto-encrypt.
+              agents do not need the key with auto-encrypt.
             examples: [consul-ca-key]
           secretKey:
             description: Key of the private key in the Secret; null means `tls.key`.
@@ -397,14 +398,15 @@ properties:
             patternErrorMessage: letters, digits, "_" and "-" (part of an auth method name)
             description: >-
               Prefix of the auth methods `NAME-k8s-component-auth-method` and `NAME-k8s-auth-method`; empty uses the
-              prefix of the chart's objects. Clusters that share servers and an admin partition each need their own.
+              prefix of the chart's objects. Clusters that share servers and an admin partition each need a different
+              prefix.
             examples: [east]
           create:
             type: boolean
             default: true
             description: >-
-              Lets the ACL Job create and update the auth methods. If false, they must exist before you install the
-              chart, and the Job manages only policies, roles and binding rules.
+              Lets the ACL Job create and update the auth methods. If false, the auth methods must exist before you
+              install the chart, and the Job manages only policies, roles and binding rules.
       bootstrapToken:
         $ref: "#/$defs/secretRef"
         description: An existing bootstrap token. If unset, the ACL init Job creates a token and stores it in a Secret.
@@ -412,8 +414,8 @@ properties:
         properties:
           secretName:
             description: >-
-              Secret (or Vault path) with the bootstrap token. If it is empty, the ACL init Job writes a new token to
-              it; a Vault path must already exist. Requires `secretKey`.
+              Secret (or Vault path) with the bootstrap token. If the secret is empty, the ACL init Job stores a new
+              token there; a Vault path must already exist. Requires `secretKey`.
             examples: [consul-bootstrap-token]
           secretKey:
             description: Key of the bootstrap token in the Secret, or field in Vault.
@@ -422,8 +424,8 @@ properties:
         type: boolean
         default: false
         description: >-
-          Creates an ACL replication token in the primary datacenter of a federation. The federation Secret passes it to
-          the secondary datacenters. Requires `manageSystemACLs`.
+          Creates an ACL replication token in the primary datacenter of a federation. The federation Secret passes the
+          token to the secondary datacenters. Requires `manageSystemACLs`.
       replicationToken:
         $ref: "#/$defs/secretRef"
         description: The token that a secondary datacenter uses to replicate ACLs from the primary.
@@ -503,9 +505,10 @@ properties:
         default: true
         description: >-
           Makes servers and client agents load the license at startup (`CONSUL_LICENSE_PATH`), as Consul 1.10 and later
-          require. If false, a Job applies it through the license API of older versions.
+          require. If false, a Job applies the license through the license API of older versions.
         deprecated: true
-        deprecationMessage: Consul 1.10 and later only load a license at startup; keep this enabled.
+        deprecationMessage: >-
+          Consul 1.10 and later only load a license at startup; keep enableLicenseAutoload set to true.
   federation:
     description: WAN federation of datacenters over mesh gateways.
     properties:
@@ -527,8 +530,8 @@ properties:
         patternErrorMessage: letters, digits, "_" and "-" (a Consul datacenter name)
         default: null
         description: >-
-          Name of the primary datacenter (`primary_datacenter`); set it in secondary datacenters. null or this
-          datacenter's own name makes this datacenter the primary.
+          Name of the primary datacenter (`primary_datacenter`); set it in secondary datacenters. This datacenter is the
+          primary if the value is null or equals `global.datacenter`.
         examples: [dc1]
       primaryGateways:
         type: [array, "null"]
@@ -536,15 +539,15 @@ properties:
         default: []
         description: >-
           Addresses of the primary datacenter's mesh gateways as host:port (`primary_gateways`); set it in secondary
-          datacenters. The federation Secret also contains them.
+          datacenters. The federation Secret also contains these addresses.
         examples:
           - ["1.1.1.1:443", "gateway.example.com:443"]
       k8sAuthMethodHost:
         $ref: "#/$defs/hostOrUrl"
         default: null
         description: >-
-          Address of this cluster's Kubernetes API server, as reachable from the primary datacenter, whose servers use
-          it to validate ServiceAccount tokens. Set it in secondary datacenters with ACLs.
+          Address of this cluster's Kubernetes API server, as reachable from the primary datacenter, whose servers call
+          the API server to validate ServiceAccount tokens. Set it in secondary datacenters with ACLs.
         examples: ["https://k8s-dc2.example.com:443"]
       logLevel:
         $ref: "#/$defs/logLevel"
@@ -557,8 +560,9 @@ properties:
         type: boolean
         default: false
         description: >-
-          Enables Prometheus metrics for gateways, and for sidecars and the UI if their own values are "-". Servers and
-          client agents also require `enableAgentMetrics`.
+          Enables Prometheus metrics for gateways. Sidecars and the UI inherit this value if
+          `connectInject.metrics.defaultEnabled` and `ui.metrics.enabled`, respectively, are "-". Servers and client
+          agents also require `enableAgentMetrics`.
       enableAgentMetrics:
         type: boolean
         default: false
@@ -655,7 +659,7 @@ properties:
               secretKey:
                 $ref: "#/$defs/secretKey"
                 default: token
-                description: Key of Prometheus's ACL token in the Secret.
+                description: Key of the Prometheus ACL token in the Secret.
                 examples: [token]
           caSecret:
             description: >-
@@ -697,7 +701,7 @@ properties:
                 type: boolean
                 default: false
                 description: >-
-                  The telemetry collector forwards metrics to the Datadog agent on its node over OTLP. Requires
+                  Makes the telemetry collector forward metrics to the Datadog agent on its node over OTLP. Requires
                   `telemetryCollector.enabled`.
               protocol:
                 enum: [http, grpc, HTTP, GRPC]
@@ -774,7 +778,7 @@ properties:
     default: false
     description: >-
       Runs one Job that saves the manifests of the cluster's gateways and routes to a volume, and another that reapplies
-      them after an upgrade. Use it to migrate between Gateway API groups.
+      the manifests after an upgrade. Use it to migrate between Gateway API groups.
   generateManifestsStorageClassName:
     $ref: "#/$defs/name"
     default: ""
@@ -808,7 +812,7 @@ properties:
             default: false
             description: >-
               Installs the gateway CRDs in Consul's own API group in addition to the Kubernetes Gateway API, for
-              clusters where something else manages the Gateway API CRDs.
+              clusters where another tool manages the Gateway API CRDs.
   globalRegistry:
     since: "2.1"
     description: >-
@@ -899,7 +903,8 @@ properties:
     $ref: "#/$defs/labels"
     default: {}
     description: >-
-      Additional labels for every pod in this release. Mesh workloads are not part of the release and do not get them.
+      Additional labels for every pod in this release. Mesh workloads are not part of the release and do not get these
+      labels.
   trustedCAs:
     type: [array, "null"]
     items: {$ref: "#/$defs/certificate"}

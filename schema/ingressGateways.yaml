@@ -1,6 +1,6 @@
 description: >-
   Ingress gateways route external traffic into the mesh, as configured by an IngressGateway resource. Requires
-  `connectInject`. They are superseded by Consul's API gateway (`connectInject.apiGateway`).
+  `connectInject`. Consul's API gateway (`connectInject.apiGateway`) supersedes ingress gateways.
 type: object
 properties:
   enabled:
@@ -46,7 +46,7 @@ properties:
             default: [{resource: {name: cpu, target: {averageUtilization: 80, type: Utilization}}, type: Resource}]
             description: >-
               Metrics that determine the number of pods for each ingress gateway. A `Utilization` target requires a
-              request for the same resource.
+              matching entry in `resources.requests`.
       service:
         description: The Kubernetes Service for each gateway.
         properties:
@@ -61,7 +61,7 @@ properties:
             default: [{port: 8080, nodePort: null}, {port: 8443, nodePort: null}]
             description: >-
               Service ports for each gateway; each targets the same port on the pods. The first port is registered in
-              Consul. A gateway's own list replaces this list entirely.
+              Consul. `service.ports` in an entry of `gateways` replaces this list entirely.
             items:
               type: object
               properties:
@@ -181,8 +181,8 @@ properties:
             metrics:
               $ref: "#/$defs/autoscalingMetrics"
               description: >-
-                Metrics that determine the number of pods for this gateway. A `Utilization` target requires a request
-                for the same resource.
+                Metrics that determine the number of pods for this gateway. A `Utilization` target requires a matching
+                entry in `resources.requests`.
         service:
           description: The Kubernetes Service for this gateway. Unset values are inherited from `defaults`.
           properties:

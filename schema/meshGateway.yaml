@@ -40,8 +40,8 @@ properties:
         $ref: "#/$defs/autoscalingMetrics"
         default: [{resource: {name: cpu, target: {averageUtilization: 80, type: Utilization}}, type: Resource}]
         description: >-
-          Metrics that determine the number of pods for the mesh gateways. A `Utilization` target requires a request for
-          the same resource.
+          Metrics that determine the number of pods for the mesh gateways. A `Utilization` target requires a matching
+          entry in `resources.requests`.
   wanAddress:
     description: The WAN address that the gateways register in Consul for other datacenters to connect to.
     properties:
@@ -84,14 +84,14 @@ properties:
         $ref: "#/$defs/port"
         default: 443
         description: >-
-          Port of the gateways' Service, which targets `containerPort`. Other datacenters connect to it if
+          Port of the gateways' Service, which targets `containerPort`. Other datacenters connect to this port if
           `wanAddress.source` is Service.
       nodePort:
         $ref: "#/$defs/nodePort"
         default: null
         description: >-
           Node port of the gateways' Service; null lets Kubernetes choose. Required if the type is NodePort and
-          `wanAddress.source` is Service, because it is registered in Consul.
+          `wanAddress.source` is Service, because the node port is registered in Consul.
       annotations:
         $ref: "#/$defs/annotations"
         x-templated: true
@@ -125,8 +125,8 @@ properties:
     $ref: "#/$defs/optionalPort"
     default: 8443
     description: >-
-      Port that the gateway container listens on, and that the Service and `hostPort` target. With `hostNetwork`, it is
-      bound on the node.
+      Port that the gateway container listens on, and that the Service and `hostPort` target. With `hostNetwork`, the
+      port is bound on the node.
   hostPort:
     $ref: "#/$defs/optionalPort"
     default: null

@@ -6,14 +6,14 @@ properties:
   restricted:
     type: boolean
     description: >-
-      Applies the security context required by the `restricted` Pod Security Standard to all containers that have none,
-      and reports pods that cannot comply.
+      Applies the security context required by the `restricted` Pod Security Standard to all containers without a
+      security context, and reports pods that cannot comply.
     examples: [true]
   defaults:
     $ref: "#/$defs/pod"
     description: >-
-      Options for all pods. They only fill in what a pod lacks: component values such as `server.nodeSelector` and the
-      chart's defaults take precedence.
+      Options for all pods. An option applies only if the pod does not already set it; component values such as
+      `server.nodeSelector` and the chart's defaults take precedence.
     examples:
       - {nodeSelector: {kubernetes.io/arch: amd64}}
   server:

@@ -7,4 +7,4 @@ properties:
     default: false
     description: >-
       Deploys the demo Prometheus server, which scrapes pods with `prometheus.io` annotations. Point
-      `ui.metrics.baseURL` at it to see metrics in the Consul UI.
+      `ui.metrics.baseURL` at this server to see metrics in the Consul UI.

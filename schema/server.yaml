@@ -57,7 +57,7 @@ properties:
     description: Configurable server ports.
     properties:
       serflan:
-        description: Gossip within the datacenter.
+        description: LAN gossip, which agents use within the datacenter.
         properties:
           port:
             $ref: "#/$defs/port"
@@ -70,20 +70,21 @@ properties:
     $ref: "#/$defs/quantity"
     default: 10Gi
     description: >-
-      Size of each server's volume. It is immutable in an existing StatefulSet; resize the PVCs directly instead.
+      Size of each server's volume. The size is immutable in an existing StatefulSet; resize the PVCs directly instead.
     examples: [10Gi, 100Gi]
   storageClass:
     $ref: "#/$defs/name"
     default: null
     description: >-
-      StorageClass of the server volumes; null uses the cluster's default. It is immutable in an existing StatefulSet.
+      StorageClass of the server volumes; null uses the cluster's default. The StorageClass is immutable in an existing
+      StatefulSet.
     examples: [ssd]
   persistentVolumeClaimRetentionPolicy:
     type: [object, "null"]
     default: null
     description: >-
       What happens to the server PVCs when the StatefulSet is deleted or scaled down
-      (`persistentVolumeClaimRetentionPolicy`); null retains them. Requires Kubernetes 1.23 or later.
+      (`persistentVolumeClaimRetentionPolicy`); null retains the PVCs. Requires Kubernetes 1.23 or later.
     properties:
       whenDeleted:
         enum: [Retain, Delete]
@@ -155,7 +156,8 @@ properties:
     default: 0
     description: >-
       Stages a rolling update: only servers with an ordinal of at least this number are updated
-      (`rollingUpdate.partition`). The ACL Jobs do not run while it is above 0. Lower it step by step during an upgrade.
+      (`rollingUpdate.partition`). The ACL Jobs do not run while the value is above 0. Lower the value step by step
+      during an upgrade.
     examples: [2]
   disruptionBudget:
     description: The PodDisruptionBudget that limits voluntary disruptions of the servers.
@@ -170,15 +172,15 @@ properties:
         maximum: 2147483647
         default: null
         description: >-
-          Number of servers that may be unavailable at once. null or 0 derives it from `replicas`, so that quorum is
-          preserved.
+          Number of servers that may be unavailable at once. null or 0 derives the number from `replicas`, so that
+          quorum is preserved.
   extraConfig:
     $ref: "#/$defs/extraConfig"
     x-templated: true
     default: "{}\n"
     description: >-
       Additional Consul configuration for the servers, as a map or a JSON string. Loaded after the chart's
-      configuration. Options that have a dedicated value, such as `enable_debug` or `telemetry.prefix_filter`, are
+      configuration. Options that have a dedicated chart value, such as `enable_debug` or `telemetry.prefix_filter`, are
       rejected.
   extraVolumes:
     type: [array, "null"]

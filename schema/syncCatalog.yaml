@@ -75,8 +75,8 @@ properties:
         $ref: "#/$defs/consulNamespace"
         default: default
         description: >-
-          Consul namespace for all synced Services when `mirroringK8S` is disabled (`-consul-destination-namespace`). It
-          is created if missing; `system`, `universal`, `operator` and `root` are reserved.
+          Consul namespace for all synced Services when `mirroringK8S` is disabled (`-consul-destination-namespace`).
+          The namespace is created if missing; `system`, `universal`, `operator` and `root` are reserved.
       mirroringK8S:
         type: boolean
         default: true
@@ -108,7 +108,7 @@ properties:
     default: null
     description: >-
       Consul tag for services synced from Kubernetes (`-consul-k8s-tag`); null means `k8s`. Catalog sync identifies its
-      services by this tag, so changing it orphans the existing services.
+      services by this tag, so changing the tag orphans the existing services.
     examples: [k8s-fra1]
   consulNodeName:
     type: [string, "null"]
@@ -151,7 +151,7 @@ properties:
           Metrics path of the catalog sync pod, written to the annotation `prometheus.io/path`; null means `/metrics`.
         examples: [/metrics]
   ingress:
-    description: Syncing of Ingress addresses instead of Service addresses.
+    description: Options for syncing Ingress addresses instead of Service addresses.
     properties:
       enabled:
         type: boolean

@@ -28,7 +28,8 @@ properties:
   replicas:
     $ref: "#/$defs/replicas"
     default: 1
-    description: Number of collector pods. Sidecars send to any replica; one is enough for most clusters.
+    description: >-
+      Number of collector pods. Sidecars send telemetry to any replica; one replica is enough for most clusters.
   customExporterConfig:
     type: [object, string, "null"]
     default: null
@@ -64,7 +65,7 @@ properties:
         $ref: "#/$defs/resourcesMap"
         x-subject: the collector's init container
         default: {}
-        description: CPU and memory for the collector's init container; an empty map sets none.
+        description: CPU and memory for the collector's init container; an empty map sets no requests or limits.
         examples: [{requests: {memory: 25Mi, cpu: 50m}, limits: {memory: 150Mi}}]
   nodeSelector:
     $ref: "#/$defs/nodeSelector"

@@ -43,7 +43,7 @@ properties:
             default: [{resource: {name: cpu, target: {averageUtilization: 80, type: Utilization}}, type: Resource}]
             description: >-
               Metrics that determine the number of pods for each terminating gateway. A `Utilization` target requires a
-              request for the same resource.
+              matching entry in `resources.requests`.
       extraVolumes:
         type: array
         default: []
@@ -162,8 +162,8 @@ properties:
             metrics:
               $ref: "#/$defs/autoscalingMetrics"
               description: >-
-                Metrics that determine the number of pods for this gateway. A `Utilization` target requires a request
-                for the same resource.
+                Metrics that determine the number of pods for this gateway. A `Utilization` target requires a matching
+                entry in `resources.requests`.
         extraVolumes:
           type: [array, "null"]
           items: {$ref: "#/$defs/volume"}

@@ -5,4 +5,5 @@ properties:
     type: boolean
     default: true
     description: >-
-      Adds a pod for `helm test` that checks that the Consul servers respond. It only runs when you run `helm test`.
+      Adds a pod for `helm test` that checks that the Consul servers respond. The pod is not created by an install or
+      upgrade.

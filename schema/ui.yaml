@@ -12,8 +12,8 @@ properties:
         type: boolean
         default: true
         description: >-
-          Creates a Service for the UI that selects the server pods. Required by the Ingress. Without it, reach the UI
-          through the server Service or port forwarding.
+          Creates a Service for the UI that selects the server pods. Required by the Ingress. Without this Service,
+          reach the UI through the server Service or port forwarding.
       type:
         $ref: "#/$defs/serviceType"
         default: null

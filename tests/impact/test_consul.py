@@ -99,7 +99,7 @@ def test_spelling_out_the_data_directory_is_harmless() -> None:
 def test_adding_crds_is_major_because_a_rollback_deletes_them() -> None:
     run("build", "-f", "values.yaml", "--set", NO_MESH)
     output = run("build", "-f", "values.yaml")
-    assert "consul 1.0.0" in output and "a rollback will delete it and lose data" in output
+    assert "consul 1.0.0" in output and "a rollback will delete this object and lose data" in output
     difference = compare(NO_MESH, "")
     assert difference["bump"] == "major" and difference["consequence"] not in ("refused", "loses-data")
 
