@@ -59,6 +59,7 @@ def warn_of_disruption(hint: Hint, key: str) -> Hint:
 
 
 def _is_disruptive(edit: Edit) -> bool:
+    """Return whether applying an edit can disrupt a running cluster."""
     key = format_path(edit.path)
     if edit.path[1:2] == ("extraConfig",):
         return not _is_safe_agent_option(".".join(step for step in edit.path[2:] if isinstance(step, str)))

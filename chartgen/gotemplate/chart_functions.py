@@ -105,6 +105,7 @@ def _parse_json(text: str) -> dict[str, Any]:
 
 
 def _parse_yaml(text: str, expected_type: type) -> Any:
+    """Implement `fromYaml` or `fromYamlArray`. Raise `NotEvaluableError` for invalid YAML or the wrong type."""
     try:
         data = source.read_text(text, "text", any_shape=True).data
     except Rejected:

@@ -116,6 +116,7 @@ class Evaluator:
                     self.pieces.append(OutputFragment(self._get_named_output(node.name), node.at, is_literal=False))
 
     def _evaluate_action(self, node: go.ActionNode, dot: Any) -> None:
+        """Evaluate an action and append its output to `pieces`."""
         missing_count = len(self.missing)
         value = self._evaluate_pipeline(node.pipeline, dot)
         text = "" if value is None else format_go_scalar(value).replace(NO_VALUE, "")
@@ -124,6 +125,7 @@ class Evaluator:
         self.pieces.append(OutputFragment(text, node.at, is_literal=False))
 
     def _evaluate_branch(self, node: go.BranchNode, dot: Any) -> None:
+        """Evaluate an `if` or `with` block. Raise `NotEvaluableError` for `range`."""
         if node.keyword == "range":
             raise NotEvaluableError("a loop")
         missing_count = len(self.missing)
@@ -191,6 +193,7 @@ class Evaluator:
         return piped[0] if piped else value
 
     def _evaluate_operand(self, operand: go.Operand, dot: Any) -> Any:
+        """Return the value of a literal, dot, variable, pipeline, function call or field chain."""
         match operand:
             case go.LiteralNode():
                 return operand.value

@@ -49,12 +49,14 @@ def _require_value(message: str, value: Any) -> Any:
 
 
 def replace(old: str, new: str, text: str) -> str:
+    """Implement Helm's `replace`. Raise `NotEvaluableError` if the result may be too long."""
     if len(text) * (1 + len(new)) > _MAX_STRING_LENGTH:
         raise NotEvaluableError("the result is too long")
     return text.replace(old, new)
 
 
 def _format_print(*values: Any) -> str:
+    """Implement `print`, which puts a space between two values if neither is a string."""
     output = ""
     for position, value in enumerate(values):
         # Go separates two values if neither is a string
@@ -65,6 +67,7 @@ def _format_print(*values: Any) -> str:
 
 
 def _format_printf(pattern: str, *values: Any) -> str:
+    """Implement `printf` for the verbs %v, %s, %d and %q."""
     verbs, remaining = re.findall("%.?", pattern), list(values)
     if is_incomplete(pattern) or len(verbs) != len(values):
         raise NotEvaluableError("printf with a placeholder in its format, or with the wrong number of arguments")
@@ -82,7 +85,7 @@ def _format_printf(pattern: str, *values: Any) -> str:
     return re.sub("%.?", format_verb, pattern)
 
 
-def _truncate(length: int, text: str) -> str:
+def _truncate_string(length: int, text: str) -> str:
     if type(length) is not int or length < 0 or not isinstance(text, str) or not text.isascii():
         raise NotEvaluableError("trunc with a negative length, or with a non-ASCII or install-time string")
     return text[:length]
@@ -94,7 +97,7 @@ def _indent_on_new_line(spaces: int, text: str) -> str:
     return ("\n" + text).replace("\n", "\n" + " " * spaces)
 
 
-def _choose_value(if_true: Any, if_false: Any, condition: Any) -> Any:
+def _evaluate_ternary(if_true: Any, if_false: Any, condition: Any) -> Any:
     if not isinstance(condition, bool):
         raise NotEvaluableError("a condition that is neither true nor false")
     return if_true if condition else if_false
@@ -188,7 +191,7 @@ _GENERAL_FUNCTIONS: Mapping[str, Callable[..., Any]] = {
         format_string_literal(format_go_scalar(value)) for value in values if value is not None
     ),
     "required": _require_value,
-    "ternary": _choose_value,
+    "ternary": _evaluate_ternary,
     "toJson": format_json,
-    "trunc": _truncate,
+    "trunc": _truncate_string,
 }

@@ -77,7 +77,7 @@ class _ChartInterpreter(Evaluator):
         return self._get_named_output(name)
 
     def evaluate_nodes(self, nodes: Sequence[go.Node], dot: Any) -> None:
-        self._count_work(steps=1 + len(nodes))
+        self._enforce_work_limits(steps=1 + len(nodes))
         for node in nodes:
             if isinstance(node, go.IncludeNode):
                 argument = self._evaluate_pipeline(node.pipeline, dot) if node.pipeline else None
@@ -88,9 +88,9 @@ class _ChartInterpreter(Evaluator):
                 self._assign_variables(node.pipeline, self._evaluate_pipeline(node.pipeline, dot))
             else:
                 Evaluator.evaluate_nodes(self, (node,), dot)
-            self._count_work(length=len(self.pieces[-1].text) if self.pieces else 0)
+            self._enforce_work_limits(length=len(self.pieces[-1].text) if self.pieces else 0)
 
-    def _count_work(self, *, steps: int = 0, length: int = 0) -> None:
+    def _enforce_work_limits(self, *, steps: int = 0, length: int = 0) -> None:
         self.steps += steps
         self.length += length
         if self.steps > _MAX_STEPS or self.length > _MAX_LENGTH:
@@ -143,7 +143,7 @@ class _ChartInterpreter(Evaluator):
             case "tpl", [str(text), dot]:
                 return self.render_text(text, dot)
         result = chart_functions.call_chart_function(call.name, arguments, call.at)
-        self._count_work(length=len(result) if isinstance(result, (str, list)) else 0)
+        self._enforce_work_limits(length=len(result) if isinstance(result, (str, list)) else 0)
         return result
 
 

@@ -72,6 +72,7 @@ def tokenize(text: str) -> Iterator[Token]:
 
 
 def _lex_text(text: str, start: int, end: int, trim_start: bool, trim_end: bool) -> Iterator[Token]:
+    """Yield the token for the literal text between two actions, unless the text is empty after trimming."""
     part = text[start:end]
     if trim_start:
         part = part.lstrip(_SPACE)
@@ -109,6 +110,7 @@ def _find_action_end(text: str, at: int) -> tuple[int, bool] | None:
 
 
 def _lex_token(text: str, start: int, at: int) -> Token:
+    """Return the token at offset `at` of the action that begins at `start`."""
     match = _TOKEN.match(text, at)
     if match is None:
         if at >= len(text):

@@ -32,6 +32,7 @@ def parse_string_literal(literal: str, at: int) -> str:
 
 
 def _decode_escape(match: re.Match[str], at: int) -> str:
+    """Decode one Go escape sequence. Raise `GoTemplateSyntaxError` if the sequence is invalid."""
     octal, byte, short, long, character = match.groups()
     if character:
         if character not in _CHARACTERS:

@@ -129,6 +129,7 @@ class _TemplateParser:
         return go.TextNode(at, "") if keyword == "define" else go.IncludeNode(at, name, pipeline)
 
     def parse_branch(self, keyword: str, at: int) -> go.BranchNode:
+        """Parse an `if`, `range` or `with` block, including any `else` branch."""
         outer_variable_count = len(self.variables)
         pipeline = self.parse_pipeline(keyword)
         self.range_depth += keyword == "range"
@@ -177,7 +178,7 @@ class _TemplateParser:
             if following.text != ",":
                 break
             if keyword != "range" or names:
-                raise GoTemplateSyntaxError("too many variables", following.at)
+                raise GoTemplateSyntaxError("too many variables in the declaration", following.at)
             names.append(name)
         if names:
             raise GoTemplateSyntaxError("range variables must be declared as $key, $value :=", self.tokens[start].at)
@@ -197,6 +198,7 @@ class _TemplateParser:
         return tuple(operands)
 
     def parse_operand(self) -> go.Operand:
+        """Parse a term and any field chain after it, such as `$x.a.b`."""
         token = self.consume()
         operand = self.parse_term(token)
         names: list[str] = []
@@ -211,6 +213,7 @@ class _TemplateParser:
         return go.FieldNode(token.at, operand, tuple(names))
 
     def parse_term(self, token: Token) -> go.Operand:
+        """Parse the literal, dot, field, variable, function name or parenthesized pipeline that starts at `token`."""
         match token.kind:
             case "string" | "raw":
                 return go.LiteralNode(token.at, parse_string_literal(token.text, token.at))

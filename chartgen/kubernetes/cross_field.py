@@ -69,7 +69,7 @@ def check_long_running_workload(spec: Node) -> Iterator[ObjectFinding]:
 
 
 def check_job(spec: Node) -> Iterator[ObjectFinding]:
-    """Validate a JobSpec."""
+    """Validate the volume mounts, selector and restart policy of a JobSpec."""
     return _check_workload(spec, "Never", "OnFailure")
 
 
@@ -86,7 +86,7 @@ def check_update_strategy(strategy: Node) -> Iterator[ObjectFinding]:
 
 
 def check_daemon_set_strategy(strategy: Node) -> Iterator[ObjectFinding]:
-    """Validate a DaemonSetUpdateStrategy."""
+    """Validate the `maxSurge` and `maxUnavailable` of a DaemonSet's update strategy."""
     yield from check_update_strategy(strategy)
     rolling = get_map(strategy, "rollingUpdate")
     if rolling.get("maxSurge") not in (0, "0%", None) and rolling.get("maxUnavailable", 1) not in (0, "0%"):
@@ -96,14 +96,14 @@ def check_daemon_set_strategy(strategy: Node) -> Iterator[ObjectFinding]:
 
 
 def check_disruption_budget(spec: Node) -> Iterator[ObjectFinding]:
-    """Validate a PodDisruptionBudgetSpec."""
+    """Report a PodDisruptionBudget that sets both `minAvailable` and `maxUnavailable`."""
     if len(_list_set_fields(spec, ("minAvailable", "maxUnavailable"))) == 2:
         message = "minAvailable and maxUnavailable are mutually exclusive"
-        yield ObjectFinding(("maxUnavailable",), message, "only one of them")
+        yield ObjectFinding(("maxUnavailable",), message, "only one of the two fields")
 
 
 def check_autoscaler(spec: Node) -> Iterator[ObjectFinding]:
-    """Validate a HorizontalPodAutoscalerSpec."""
+    """Report a HorizontalPodAutoscaler whose `minReplicas` exceeds `maxReplicas`."""
     minimum, maximum = spec.get("minReplicas", 1), spec.get("maxReplicas")
     if isinstance(minimum, int) and isinstance(maximum, int) and minimum > maximum:
         yield ObjectFinding(("maxReplicas",), f"maxReplicas ({maximum}) is less than minReplicas", f"{minimum} or more")
@@ -136,7 +136,7 @@ def check_pod(spec: Node) -> Iterator[ObjectFinding]:
 
 
 def check_volume(node: Node) -> Iterator[ObjectFinding]:
-    """Validate a Volume. A volume without a type is an emptyDir."""
+    """Report a Volume with more than one type, such as both `secret` and `configMap`."""
     kinds = _list_set_fields(node, [key for key in node if key != "name"])
     if len(kinds) > 1:
         message = f"a volume must have a single type, but has {' and '.join(kinds)}"
@@ -154,22 +154,22 @@ def check_handler(node: Node) -> Iterator[ObjectFinding]:
     """Validate that a probe or lifecycle hook has exactly one handler."""
     handlers = _list_set_fields(node, ("exec", "httpGet", "tcpSocket", "grpc", "sleep"))
     if not handlers:
-        yield ObjectFinding((), "no handler is specified", "one of exec, httpGet, tcpSocket, grpc")
+        yield ObjectFinding((), "the probe or hook has no handler", "one of exec, httpGet, tcpSocket, grpc")
     for name in handlers[1:]:
         yield ObjectFinding((name,), f"{handlers[0]} and {name} are mutually exclusive", "exactly one handler")
 
 
 def check_env_var(node: Node) -> Iterator[ObjectFinding]:
-    """Validate an EnvVar."""
+    """Report an EnvVar that sets both `value` and `valueFrom`."""
     if node.get("value") and get_map(node, "valueFrom"):
-        yield ObjectFinding(("valueFrom",), "value and valueFrom are mutually exclusive", "only one of them")
+        yield ObjectFinding(("valueFrom",), "value and valueFrom are mutually exclusive", "only one of the two")
 
 
 def check_env_source(node: Node) -> Iterator[ObjectFinding]:
-    """Validate an EnvVarSource or EnvFromSource."""
+    """Validate that an EnvVarSource or EnvFromSource has exactly one source."""
     sources = _list_set_fields(node, [key for key in node if key != "prefix"])
     if len(sources) != 1:
-        yield ObjectFinding((), f"{len(sources)} sources are specified", "exactly one source")
+        yield ObjectFinding((), f"the env entry has {len(sources)} sources", "exactly one source")
 
 
 def check_resources(node: Node) -> Iterator[ObjectFinding]:
@@ -220,14 +220,14 @@ def check_container_resources(node: Node) -> Iterator[ObjectFinding]:
 
 
 def check_security_context(node: Node) -> Iterator[ObjectFinding]:
-    """Validate the SecurityContext of a container."""
+    """Report a privileged container that sets `allowPrivilegeEscalation: false`."""
     if node.get("allowPrivilegeEscalation") is False and node.get("privileged") is True:
         message = "a privileged container cannot disable privilege escalation"
         yield ObjectFinding(("privileged",), message, "privileged: false, or allowPrivilegeEscalation: true")
 
 
 def check_security_profile(node: Node) -> Iterator[ObjectFinding]:
-    """Validate a SeccompProfile or AppArmorProfile."""
+    """Validate that a seccomp or AppArmor profile sets `localhostProfile` exactly if its type is Localhost."""
     kind, name = node.get("type"), node.get("localhostProfile")
     if kind == "Localhost" and not name:
         yield ObjectFinding(("localhostProfile",), "type Localhost requires a profile name", "localhostProfile")
@@ -241,7 +241,7 @@ def check_security_profile(node: Node) -> Iterator[ObjectFinding]:
 
 
 def check_toleration(node: Node) -> Iterator[ObjectFinding]:
-    """Validate a Toleration."""
+    """Validate that a Toleration's key, operator, value, effect and `tolerationSeconds` are consistent."""
     operator = node.get("operator")
     if not node.get("key") and operator != "Exists" and not has_placeholder(operator):
         message = "a toleration without a key must use the Exists operator"
@@ -255,7 +255,7 @@ def check_toleration(node: Node) -> Iterator[ObjectFinding]:
 
 
 def check_selector_requirement(node: Node) -> Iterator[ObjectFinding]:
-    """Validate a selector requirement."""
+    """Validate that a selector requirement has `values` for In and NotIn, and none for Exists and DoesNotExist."""
     operator, values = node.get("operator"), node.get("values")
     if operator in ("In", "NotIn") and not values:
         yield ObjectFinding(("values",), f"the {operator} operator requires values", "at least one value")
@@ -264,7 +264,7 @@ def check_selector_requirement(node: Node) -> Iterator[ObjectFinding]:
 
 
 def check_topology_spread(node: Node) -> Iterator[ObjectFinding]:
-    """Validate a TopologySpreadConstraint."""
+    """Report a TopologySpreadConstraint that sets `minDomains` without `whenUnsatisfiable: DoNotSchedule`."""
     when_unsatisfiable = node.get("whenUnsatisfiable")
     if (
         node.get("minDomains") is not None
@@ -309,7 +309,7 @@ def check_service(spec: Node) -> Iterator[ObjectFinding]:
 
 
 def check_ingress(spec: Node) -> Iterator[ObjectFinding]:
-    """Validate an IngressSpec."""
+    """Report an Ingress that has neither rules nor a default backend."""
     if not spec.get("rules") and not spec.get("defaultBackend"):
         message = "the Ingress has neither rules nor a default backend"
         yield ObjectFinding(("rules",), message, "at least one host")
@@ -319,10 +319,10 @@ def check_ingress(spec: Node) -> Iterator[ObjectFinding]:
 
 
 def check_policy_rule(node: Node) -> Iterator[ObjectFinding]:
-    """Validate a PolicyRule of a Role or ClusterRole."""
+    """Report an RBAC rule that lacks `apiGroups` or `resources`, unless the rule has `nonResourceURLs`."""
     for name in ("apiGroups", "resources"):
         if not node.get("nonResourceURLs") and not node.get(name):
-            yield ObjectFinding((name,), f"the rule has no {name}", "at least one")
+            yield ObjectFinding((name,), f"the RBAC rule has no {name}", "at least one entry")
 
 
 def check_config_data(data: Node) -> Iterator[ObjectFinding]:

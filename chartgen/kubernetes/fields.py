@@ -50,12 +50,12 @@ def validate_object(data: Mapping[str, Any], version: Version | None = None) -> 
     # `rbac.v1.Role` for rbac.authorization.k8s.io/v1
     type_name = f"{group.partition('.')[0] or 'core'}.{number}.{data.get('kind')}"
     if is_built_in(api_version) and type_name in bundle.load_table("kubernetes_fields"):
-        return _check_value(data, type_name, (), version or OLDEST_MAINTAINED)
-    return _check_value(data.get("metadata"), "meta.v1.ObjectMeta", ("metadata",), version or OLDEST_MAINTAINED)
+        return _check_typed_value(data, type_name, (), version or OLDEST_MAINTAINED)
+    return _check_typed_value(data.get("metadata"), "meta.v1.ObjectMeta", ("metadata",), version or OLDEST_MAINTAINED)
 
 
-def _check_value(node: Any, type_name: str, path: KeyPath, version: Version) -> Iterator[ObjectFinding]:
-    """Validate a value against a type from the field table, such as `[core.v1.Container]` for a list."""
+def _check_typed_value(node: Any, type_name: str, path: KeyPath, version: Version) -> Iterator[ObjectFinding]:
+    """Validate a value against a type in `kubernetes_fields.json`, such as `[core.v1.Container]` for a list."""
     if node is None or not type_name:
         return
     # Helm replaces some placeholders with a map or list, and all others with a string
@@ -76,20 +76,21 @@ def _check_value(node: Any, type_name: str, path: KeyPath, version: Version) -> 
         for index, item in enumerate(node):
             if item is None and type_name[1:-1] not in _SCALARS:
                 yield ObjectFinding((*path, index), f"{path[-1]} contains a null item", "a map", is_malformed=True)
-            yield from _check_value(item, type_name[1:-1], (*path, index), version)
+            yield from _check_typed_value(item, type_name[1:-1], (*path, index), version)
     elif isinstance(node, dict):
         fields = bundle.load_table("kubernetes_fields").get(type_name)
         if fields is not None:
-            yield from _check_map(node, fields, type_name.rpartition(".")[2], path, version)
+            yield from _check_struct_fields(node, fields, type_name.rpartition(".")[2], path, version)
             return
         # a map with user-defined keys
         for key, item in node.items():
-            yield from _check_value(item, type_name[1:-1], (*path, key), version)
+            yield from _check_typed_value(item, type_name[1:-1], (*path, key), version)
 
 
-def _check_map(
+def _check_struct_fields(
     node: dict[str, Any], fields: Mapping[str, str], name: str, path: KeyPath, version: Version
 ) -> Iterator[ObjectFinding]:
+    """Validate a map against the fields and constraints of the Kubernetes type `name`."""
     constraints = types.get_constraints(name)
     for key in constraints.required:
         if node.get(key) in (None, "", [], {}):
@@ -100,8 +101,8 @@ def _check_map(
         if key in fields:
             # most fields are strings
             if not isinstance(value, str) or fields[key] != "string":
-                yield from _check_value(value, fields[key], (*path, key), version)
-            yield from _check_field(key, value, constraints, (*path, key), version)
+                yield from _check_typed_value(value, fields[key], (*path, key), version)
+            yield from _check_field_constraints(key, value, constraints, (*path, key), version)
         elif not has_placeholder(key):
             suggestion = suggest.find_closest(str(key), [*fields])
             if path:
@@ -112,10 +113,10 @@ def _check_map(
     for finding in constraints.cross_field_check(node):
         yield finding._replace(path=(*path, *finding.path), is_cross_field=constraints.compares)
     for keys in constraints.unique:
-        yield from _check_duplicates(node.get(keys[0]), keys[1:], (*path, keys[0]))
+        yield from _check_duplicate_list_entries(node.get(keys[0]), keys[1:], (*path, keys[0]))
 
 
-def _check_field(
+def _check_field_constraints(
     key: str, value: Any, constraints: TypeConstraints, path: KeyPath, version: Version
 ) -> Iterator[ObjectFinding]:
     """Validate a field's value against its enum, range, format and minimum Kubernetes version."""
@@ -155,7 +156,7 @@ def _check_format(value: Any, check: FormatCheck | None, path: KeyPath) -> Itera
         yield ObjectFinding(path, f"invalid value: {value}", expected)
 
 
-def _check_duplicates(node: Any, keys: Sequence[str], path: KeyPath) -> Iterator[ObjectFinding]:
+def _check_duplicate_list_entries(node: Any, keys: Sequence[str], path: KeyPath) -> Iterator[ObjectFinding]:
     """Report each list entry whose values for `keys` repeat an earlier entry.
 
     Server-side apply, which Helm 4 uses, rejects duplicates. Other ways of creating an object silently keep only one.

@@ -129,6 +129,7 @@ def _is_image_variable(entries: Mapping[str, Any]) -> bool:
 
 
 def _is_likely_image(key: str, text: str) -> bool:
+    """Return whether the string under `key` looks like an image reference."""
     bare = text.replace(PLACEHOLDER_START, "").replace(PLACEHOLDER_END, "")
     # a single word is an image only under the key `image`
     return parse_reference(bare) is not None and (key == "image" or re.search(r"[/:]", text) is not None)

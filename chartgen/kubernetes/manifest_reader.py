@@ -18,7 +18,7 @@ MAX_VALUES = 500_000
 # Errors in a values file that Helm accepts in manifests: the last of two equal keys wins, and unknown tags are ignored.
 _ACCEPTED_BY_HELM = ("duplicate-key", "bad-tag")
 _CONTENT = re.compile(r"^[ \t]*[^\s#]", re.MULTILINE)
-_DOCUMENT = re.compile(r"^---(?=\s|$).*$", re.MULTILINE)
+_DOCUMENT_SEPARATOR = re.compile(r"^---(?=\s|$).*$", re.MULTILINE)
 # fields that the API server, controllers, Helm and kubectl add to an object
 _ADDED_METADATA = (
     "creationTimestamp", "deletionGracePeriodSeconds", "deletionTimestamp", "finalizers", "generation", "managedFields",
@@ -77,6 +77,7 @@ def _make_limit_error(name: str, limit: str) -> Rejected:
 
 
 def _is_likely_manifest(text: str) -> bool:
+    """Return whether a YAML or JSON file has both an `apiVersion` and a `kind` key."""
     start = text[:1_000_000]
     # JSON documents can be manifests too
     if start.lstrip()[:1] == "{" or re.search(r"^\{", start, re.MULTILINE):
@@ -87,7 +88,7 @@ def _is_likely_manifest(text: str) -> bool:
 def _split_documents(text: str) -> Iterator[tuple[int, str]]:
     """Yield each nonempty YAML document with the number of lines before it."""
     line_offset = 0
-    for document in _DOCUMENT.split(text):
+    for document in _DOCUMENT_SEPARATOR.split(text):
         if _CONTENT.search(document):
             yield line_offset, document
         line_offset += document.count("\n")
@@ -103,17 +104,17 @@ def _flatten_lists(name: str, data: Any) -> Iterator[Mapping[str, Any]]:
             yield from _flatten_lists(name, object_)
         return
     if not isinstance(data, Mapping) or not data.get("kind") or not get_map(data, "metadata").get("name"):
-        message = "the manifests contain a document that is not a Kubernetes object"
+        message = f"{name} contains a document that is not a Kubernetes object"
         reject("no-object", message, name)
     yield data
 
 
 def strip_cluster_fields_if_live(data: Mapping[str, Any]) -> Mapping[str, Any]:
     """Strip cluster-added fields from a live object; return any other object unchanged."""
-    return strip_cluster_fields(data) if _is_live(data) else data
+    return strip_cluster_fields(data) if _is_live_object(data) else data
 
 
-def _is_live(data: Mapping[str, Any]) -> bool:
+def _is_live_object(data: Mapping[str, Any]) -> bool:
     """Return whether an object was read from a cluster."""
     return not get_map(data, "metadata").keys().isdisjoint(("uid", "resourceVersion"))
 
@@ -132,7 +133,7 @@ def strip_cluster_fields(data: Mapping[str, Any]) -> Mapping[str, Any]:
         if remaining:
             kept[key] = remaining
     stripped = {key: value for key, value in data.items() if key != "status"} | {"metadata": kept}
-    if _is_live(data) and data.get("kind") == "Service":
+    if _is_live_object(data) and data.get("kind") == "Service":
         stripped["spec"] = {
             key: value
             for key, value in get_map(data, "spec").items()

@@ -25,11 +25,11 @@ _MAX_LENGTHS = {
     "Pod": MAX_LABEL_LENGTH,
     "StatefulSet": MAX_LABEL_LENGTH - _HASH_LENGTH,
 }
-_WITHOUT_DOTS = ("Service", "StatefulSet")
+_DNS_LABEL_KINDS = ("Service", "StatefulSet")
 # the first version in which names of Services may start with a digit (RelaxedServiceNameValidation)
-_RELAXED_NAMES = (1, 36)
+_RELAXED_SERVICE_NAMES_SINCE = (1, 36)
 # built-in roles have colons in their names, such as `system:node`
-_ANY_CHARACTERS = ("Role", "ClusterRole", "RoleBinding", "ClusterRoleBinding")
+_FREE_FORM_NAME_KINDS = ("Role", "ClusterRole", "RoleBinding", "ClusterRoleBinding")
 
 
 def iter_length_limits(data: Mapping[str, Any]) -> Iterator[tuple[str, int]]:
@@ -45,8 +45,8 @@ def iter_length_limits(data: Mapping[str, Any]) -> Iterator[tuple[str, int]]:
 def get_name_format(data: Mapping[str, Any], version: tuple[int, int]) -> FormatCheck | None:
     """Return the format of an object's name in a Kubernetes version; None if nearly any character is allowed."""
     kind = str(data.get("kind"))
-    if kind in _ANY_CHARACTERS:
+    if kind in _FREE_FORM_NAME_KINDS:
         return None
-    if kind == "Service" and version < _RELAXED_NAMES:
+    if kind == "Service" and version < _RELAXED_SERVICE_NAMES_SINCE:
         return service_name
-    return dns_label if kind in _WITHOUT_DOTS else dns_subdomain
+    return dns_label if kind in _DNS_LABEL_KINDS else dns_subdomain

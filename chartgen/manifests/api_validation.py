@@ -49,7 +49,7 @@ def check(
             if (isinstance(value, str) and value in too_long) or (
                 field_finding.is_cross_field and not cross_field_checks
             ):
-                # _check_names reports strings that are too long
+                # _check_object_names reports strings that are too long
                 continue
             value_path, spans = origin.find_origin(document, field_finding.path, value, merged)
             if not value_path and not spans and isinstance(value, str) and len(value) > cross_field.MAX_DATA_BYTES // 2:
@@ -87,7 +87,7 @@ def check(
             if field_finding.is_malformed and field_finding.path[-2:-1] in (("containers",), ("initContainers",)):
                 finding = replace(finding, weight="refused")
             findings.setdefault((value_path or tuple(map(str, spans)), field_finding.message), finding)
-    return [*findings.values(), *_check_names(checked, merged)]
+    return [*findings.values(), *_check_object_names(checked, merged)]
 
 
 # (string, maximum length, number of literal characters, occurrences of the release's name prefix)
@@ -105,6 +105,7 @@ class _ObjectValidation(NamedTuple):
 # the charts of a fleet share most objects; this cache saves 15% of the time per chart
 @lru_cache(2000)
 def _validate_document(document: Document, version: tuple[int, int] | None) -> _ObjectValidation:
+    """Validate the fields and name of one object, and collect the strings that may be too long."""
     name_format = names.get_name_format(document.head, version or OLDEST_MAINTAINED)
     expected = name_format(document.name) if name_format and not PLACEHOLDER.search(document.name) else None
     field_findings = [*fields.validate_object(document.data, version)]
@@ -143,7 +144,9 @@ def _get_deepest_value(node: Any, path: KeyPath) -> Any:
     return node
 
 
-def _check_names(checked: Iterable[tuple[Document, _ObjectValidation]], merged: MergedValues) -> Iterator[Finding]:
+def _check_object_names(
+    checked: Iterable[tuple[Document, _ObjectValidation]], merged: MergedValues
+) -> Iterator[Finding]:
     """Report invalid and overlong names.
 
     Every name in an extra manifest is reported. For rendered objects, only the worst name per value is reported.
@@ -211,6 +214,7 @@ def _find_name_source(text: str, effective: Mapping[str, Any]) -> KeyPath:
 def _report_long_name(
     document: Document, text: str, limit: int, value_path: KeyPath, merged: MergedValues, size: int
 ) -> Finding:
+    """Return the finding for a name of `size` characters that exceeds `limit` because of `value_path`."""
     value, has_placeholder = _get_deepest_value(merged.effective, value_path), bool(PLACEHOLDER.search(text))
     max_value_length = limit - len(text) + min(len(value), 63) if isinstance(value, str) and not has_placeholder else 0
     message = f"{format_path(value_path)} makes the {document.kind} name {format_placeholders(text)} too long"

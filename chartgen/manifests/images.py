@@ -44,7 +44,7 @@ def check(documents: Sequence[Document], merged: MergedValues) -> list[Finding]:
     """Report each image that does not support a command, flag or agent option used by its containers."""
     findings: dict[tuple[str, KeyPath], Finding] = {}
     for container in _iter_containers(documents):
-        for finding in _check_container(container, documents, merged):
+        for finding in _check_container_image(container, documents, merged):
             findings.setdefault((container.image, finding.path), finding)
     return list(findings.values())
 
@@ -74,7 +74,10 @@ def _iter_containers(documents: Sequence[Document]) -> Iterator[_Container]:
                     yield _Container(document, (*template, "spec", *path), pod, as_map(spec))
 
 
-def _check_container(container: _Container, documents: Sequence[Document], merged: MergedValues) -> Iterator[Finding]:
+def _check_container_image(
+    container: _Container, documents: Sequence[Document], merged: MergedValues
+) -> Iterator[Finding]:
+    """Report the commands, flags and agent options that the container uses but its image does not support."""
     missing = _find_missing_features(container.image)
     used = [name for feature in missing for name in _find_used_flags(feature, container.command_line)]
     options = [option for feature in missing for option in feature.get("options", ())]
@@ -83,7 +86,7 @@ def _check_container(container: _Container, documents: Sequence[Document], merge
         if option in configured:
             path = _find_extra_config_path(container, option, merged)
             if path:
-                yield _report_extra_config(container, option, path, merged)
+                yield _report_unsupported_agent_option(container, option, path, merged)
             else:
                 used.append(option)
     if used:
@@ -95,7 +98,7 @@ def _check_container(container: _Container, documents: Sequence[Document], merge
 
 
 def _find_missing_features(image: str) -> list[Mapping[str, Any]]:
-    """Return the rows of `_image_features.yaml` that an image does not support; [] if its version is unknown."""
+    """Return the features in `_image_features.yaml` that an image lacks, or [] if the image version is unknown."""
     kind, tag = image_versions.find_image_kind_name(image), image_name.get_tag(image)
     if kind is None or not image_versions.is_release_tag(tag):
         return []
@@ -156,15 +159,16 @@ def _iter_hcl_keys(text: str) -> Iterator[str]:
 
 
 def _list_json_keys(text: Any) -> list[str]:
+    """Return the dotted name of every key in a JSON string, or [] if the JSON is invalid."""
     try:
         config = json.loads(str(text))
     except (ValueError, RecursionError):
         # the rule extra-config-not-json reports it
         return []
-    return [_format_option(path) for path, _ in tree.walk(config)]
+    return [_format_option_name(path) for path, _ in tree.walk(config)]
 
 
-def _format_option(path: KeyPath) -> str:
+def _format_option_name(path: KeyPath) -> str:
     """Return an option's dotted name. The agent accepts a list of sections wherever it accepts a section."""
     return ".".join(key for key in path if isinstance(key, str))
 
@@ -172,11 +176,16 @@ def _format_option(path: KeyPath) -> str:
 def _find_extra_config_path(container: _Container, option: str, merged: MergedValues) -> KeyPath:
     """Return the path of an option in the `extraConfig` of the container's component; () if it is not there."""
     config_path = (container.document.template.partition("-")[0], "extraConfig")
-    paths = (path for path, _ in tree.walk(tree.get_value(merged.user, config_path)) if _format_option(path) == option)
+    paths = (
+        path for path, _ in tree.walk(tree.get_value(merged.user, config_path)) if _format_option_name(path) == option
+    )
     return next(((*config_path, *path) for path in paths), ())
 
 
-def _report_extra_config(container: _Container, option: str, path: KeyPath, merged: MergedValues) -> Finding:
+def _report_unsupported_agent_option(
+    container: _Container, option: str, path: KeyPath, merged: MergedValues
+) -> Finding:
+    """Return the finding for an `extraConfig` option that the container's Consul version does not support."""
     features = bundle.load_table("image_features")["consul"]["features"]
     since = next(row["since"][-1] for row in features if option in row["options"])
     hint = remove(path).with_suffix(f" until the agents run Consul {since} or later")
@@ -203,6 +212,7 @@ def _is_image_key(path: KeyPath) -> bool:
 def _report_incompatible_image(
     container: _Container, features: Sequence[str], path: KeyPath, spans: tuple[Span, ...], hint: Hint | str
 ) -> Finding:
+    """Return the finding for an image that lacks `features`. It is only a warning if the tag is inconclusive."""
     named = [
         *features[:_MAX_LISTED_FEATURES],
         *([f"{len(features) - _MAX_LISTED_FEATURES} more"] if len(features) > _MAX_LISTED_FEATURES else []),

@@ -34,7 +34,7 @@ def check(documents: Sequence[Document]) -> Iterator[Finding]:
 
     Policies are additive: a port is open if any policy that selects the pod allows it.
     """
-    policies = [document for document in documents if document.kind == "NetworkPolicy" and _is_for_ingress(document)]
+    policies = [document for document in documents if document.kind == "NetworkPolicy" and _is_ingress_policy(document)]
     if not any(document.field_spans or document.changed_fields for document in policies):
         return
     for pod in filter(None, map(reference_extraction.summarize_pod, documents)):
@@ -55,7 +55,7 @@ def check(documents: Sequence[Document]) -> Iterator[Finding]:
             yield Finding("network-policy-closes-port", message, spans=spans, found=ports)
 
 
-def _is_for_ingress(policy: Document) -> bool:
+def _is_ingress_policy(policy: Document) -> bool:
     return "Ingress" in (get_map(policy.data, "spec").get("policyTypes") or ["Ingress"])
 
 
@@ -70,6 +70,7 @@ def _iter_required_ports(pod: PodSummary) -> Iterator[tuple[Mapping[str, Any], s
 
 
 def _is_pod_selected(policy: Document, pod: PodSummary) -> bool:
+    """Return whether the pod is in the NetworkPolicy's namespace and matches the policy's `podSelector`."""
     selector = get_map(policy.data, "spec").get("podSelector") or {}
     requirements: list[tuple[str, str, Sequence[Any]]] = [
         (key, "In", [value]) for key, value in (selector.get("matchLabels") or {}).items()

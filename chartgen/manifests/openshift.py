@@ -11,12 +11,12 @@ from chartgen.values import MergedValues, tree
 
 _OPENSHIFT = ("global", "openshift", "enabled")
 # OpenShift 4.19 (Kubernetes 1.32) and later manage their own Gateway API CRDs
-_OWN_GATEWAY_API = (1, 32)
+_MANAGES_GATEWAY_API_SINCE = (1, 32)
 
 
 def check(documents: Iterable[Document], merged: MergedValues, version: tuple[int, int] | None) -> Iterator[Finding]:
     """Warn if a chart for OpenShift contains the Gateway API CRDs, which OpenShift manages itself."""
-    if not tree.get_value(merged.effective, _OPENSHIFT) or (version or OLDEST_MAINTAINED) < _OWN_GATEWAY_API:
+    if not tree.get_value(merged.effective, _OPENSHIFT) or (version or OLDEST_MAINTAINED) < _MANAGES_GATEWAY_API_SINCE:
         return
     crds = [
         document

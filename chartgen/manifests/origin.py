@@ -58,7 +58,7 @@ def guess_value_path(document: Document, path: KeyPath, field_value: Any, user: 
 
 
 def _is_named_after(key: str | int, field: str | int) -> bool:
-    """Return whether a field name equals or ends with a value's key, as `containerPort` ends with `port`."""
+    """Return whether `field` equals or ends with `key`, ignoring case: `containerPort` matches `port`."""
     return key == field or (isinstance(key, str) and str(field).lower().endswith(key.lower()))
 
 

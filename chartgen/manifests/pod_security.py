@@ -46,9 +46,9 @@ def check(documents: Iterable[Document], merged: MergedValues) -> Iterator[Findi
 def find_violations(spec: Mapping[str, Any]) -> Iterator[str]:
     """Describe each way in which a PodSpec violates the `restricted` Pod Security Standard."""
     if any(spec.get(name) for name in ("hostNetwork", "hostPID", "hostIPC")):
-        yield "it uses hostNetwork, hostPID or hostIPC"
+        yield "the pod uses hostNetwork, hostPID or hostIPC"
     if any(set(volume) - {"name"} - _ALLOWED_VOLUME_TYPES for _, volume in iter_list_items(spec, "volumes")):
-        yield "it uses a forbidden volume type, such as hostPath"
+        yield "the pod uses a forbidden volume type, such as hostPath"
     pod_context = get_map(spec, "securityContext")
     for key in _CONTAINERS:
         for _, container in iter_list_items(spec, key):
@@ -57,6 +57,7 @@ def find_violations(spec: Mapping[str, Any]) -> Iterator[str]:
 
 
 def _find_container_violations(container: Mapping[str, Any], pod_context: Mapping[str, Any]) -> Iterator[str]:
+    """Yield a phrase, such as "uses a host port", for each violation of the `restricted` standard."""
     context = get_map(container, "securityContext")
     effective_context = {**pod_context, **context}
     capabilities = get_map(context, "capabilities")

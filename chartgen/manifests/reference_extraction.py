@@ -118,6 +118,7 @@ def _find_undefined_variables(container: Mapping[str, Any]) -> Iterator[ObjectRe
 
 
 def _find_binding_references(document: Document) -> Iterator[ObjectReference]:
+    """Yield the role and ServiceAccounts that a binding requires from the release."""
     role = document.data["roleRef"]
     # the names of built-in roles start with `system:`
     if not role["name"].startswith("system:"):
@@ -130,6 +131,7 @@ def _find_binding_references(document: Document) -> Iterator[ObjectReference]:
 
 
 def _find_role_references(document: Document) -> Iterator[ObjectReference]:
+    """Yield the PodSecurityPolicies and SecurityContextConstraints that a role names."""
     for rule in document.data.get("rules") or ():
         for resource in rule.get("resources") or ():
             kind = _POLICIES.get(resource)
@@ -138,6 +140,7 @@ def _find_role_references(document: Document) -> Iterator[ObjectReference]:
 
 
 def _find_pod_references(spec: Mapping[str, Any], containers: Sequence[Mapping[str, Any]]) -> Iterator[ObjectReference]:
+    """Yield the ServiceAccount, Secrets, ConfigMaps, PVCs and named probe ports that a PodSpec requires."""
     if account := spec.get("serviceAccountName"):
         yield ObjectReference("ServiceAccount", account)
     yield from _find_volume_references(spec.get("volumes") or ())
@@ -165,6 +168,7 @@ def _find_volume_references(volumes: Iterable[Mapping[str, Any]]) -> Iterator[Ob
 
 
 def _find_environment_references(container: Mapping[str, Any]) -> Iterator[ObjectReference]:
+    """Yield the Secrets and ConfigMaps that a container's `env` and `envFrom` require."""
     variables = [variable.get("valueFrom") or {} for variable in container.get("env") or ()]
     for source in (*variables, *(container.get("envFrom") or ())):
         for key, kind in _REFERENCES.items():

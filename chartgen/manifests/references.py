@@ -142,7 +142,7 @@ def check(
             *(ObjectReference(document.kind, document.name) for document in documents),
             *(ObjectReference("Secret", name) for name in created_secrets),
         },
-        pods=_index_by_label(pod for _, pod in pods),
+        pods=_index_pods_by_label(pod for _, pod in pods),
         services={
             document.name: _collect_service_ports(document) for document in built_in if document.kind == "Service"
         },
@@ -154,7 +154,7 @@ def check(
     for document in built_in:
         missing += [
             *chart.find_dangling(document, reference_extraction.find_object_references(document)),
-            *_find_dangling_by_kind(document, chart),
+            *_find_dangling_selectors_and_services(document, chart),
         ]
     for document, pod in pods:
         missing += chart.find_dangling(document, pod.references)
@@ -170,7 +170,7 @@ def check(
         {dangling for component in components.load_components() for dangling in component.dangling} if missing else ()
     )
     return [
-        *_check_duplicates(documents),
+        *_check_duplicate_objects(documents),
         *_check_resources_of_bundled_crds(documents),
         *(
             reference.to_finding(chart, merged.sources)
@@ -181,11 +181,13 @@ def check(
 
 
 def _locate_patched_labels(documents: Iterable[Document]) -> dict[str, Span]:
+    """Return the location of each patch that changes a label, by label key."""
     marks = (mark for document in documents for mark in document.changed_fields)
     return {str(mark.path[-1]): mark.span for mark in marks if "labels" in mark.path and mark.span is not None}
 
 
-def _index_by_label(pods: Iterable[PodSummary]) -> dict[tuple[str, str, str], list[PodSummary]]:
+def _index_pods_by_label(pods: Iterable[PodSummary]) -> dict[tuple[str, str, str], list[PodSummary]]:
+    """Group pods by (namespace, label key, label value)."""
     index: dict[tuple[str, str, str], list[PodSummary]] = {}
     for pod in pods:
         for key, value in pod.labels.items():
@@ -199,7 +201,7 @@ def _collect_service_ports(document: Document) -> set[str | int]:
 
 
 def _index_user_strings(user: Mapping[str, Any]) -> dict[str, list[KeyPath]]:
-    """Map each string value that differs from its default to its paths."""
+    """Return the key paths of the user's non-default strings, keyed by string."""
     paths: dict[str, list[KeyPath]] = {}
     for path, value in tree.walk(user):
         if isinstance(value, str) and value != tree.get_value(schema.load_defaults(), path):
@@ -207,7 +209,8 @@ def _index_user_strings(user: Mapping[str, Any]) -> dict[str, list[KeyPath]]:
     return paths
 
 
-def _check_duplicates(documents: Sequence[Document]) -> Iterator[Finding]:
+def _check_duplicate_objects(documents: Sequence[Document]) -> Iterator[Finding]:
+    """Report each object with the same API group, kind, namespace and name as an earlier object."""
     first_seen: dict[tuple[str, str, str, str], Document] = {}
     for document in documents:
         version, kind, _, name = document.identity
@@ -236,11 +239,11 @@ def _check_resources_of_bundled_crds(documents: Sequence[Document]) -> Iterator[
         )
         if any(document.kind == spec["names"]["kind"] for spec in crd_specs):
             name = f"{document.kind} {format_placeholders(document.name)}"
-            message = f"Helm cannot install {name}: its CRD is in the same chart"
+            message = f"Helm cannot install {name} because its CRD is in the same chart"
             yield Finding("object-before-definition", message, spans=origin.locate_string(document, document.kind))
 
 
-def _find_dangling_by_kind(document: Document, chart: _ChartIndex) -> Iterator[_DanglingReference]:
+def _find_dangling_selectors_and_services(document: Document, chart: _ChartIndex) -> Iterator[_DanglingReference]:
     """Yield the unresolved selectors and Service references of an object, depending on its kind."""
     match document.kind:
         case "Service":
@@ -261,6 +264,7 @@ def _find_dangling_by_kind(document: Document, chart: _ChartIndex) -> Iterator[_
 
 
 def _find_dangling_in_service(document: Document, chart: _ChartIndex) -> Iterator[_DanglingReference]:
+    """Yield the Service's selector if it matches no pod, or else each named target port that the pods lack."""
     spec = document.data["spec"]
     selector = spec.get("selector")
     # a selector without the release label is the user's own
@@ -277,6 +281,7 @@ def _find_dangling_in_service(document: Document, chart: _ChartIndex) -> Iterato
 
 
 def _find_dangling_in_ingress(document: Document, chart: _ChartIndex) -> Iterator[_DanglingReference]:
+    """Yield each backend Service or Service port of an Ingress that does not exist."""
     for rule in get_map(document.data, "spec").get("rules") or ():
         for path in rule.get("http", {}).get("paths") or ():
             if "service" in path["backend"]:

@@ -71,7 +71,7 @@ def load_finding_page(code: str) -> str:
 
 @cache
 def index_rules() -> dict[str, tuple[Weight, Rule]]:
-    """Return the (severity, rule) pair of every rule, by finding code."""
+    """Return the (weight, rule function) pair of every rule, by finding code."""
     return {code: entry for module in _RULE_MODULES for code, entry in get_module_rules(module).items()}
 
 
@@ -110,6 +110,7 @@ def run_rule(code: str, values: Section, facts: Facts, sources: Sequence[Source]
 
 
 def _make_finding(code: str, rule_finding: RuleFinding, weight: Weight, sources: Sequence[Source]) -> Finding:
+    """Convert a `RuleFinding` to a `Finding`, resolving its key paths to source locations."""
     paths = [tuple(path.split(".")) if isinstance(path, str) else path for path in rule_finding.paths]
     spans = tuple(dict.fromkeys(span for path in paths for span in values.find_key_spans(path, sources, exact=True)))
     if not spans:

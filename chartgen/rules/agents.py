@@ -37,27 +37,27 @@ def _parse_extra_config(values: Values, facts: Facts, component: str) -> Mapping
 def _iter_extra_config(values: Values, facts: Facts, *components: str) -> Iterator[AgentOption]:
     """Yield (path, value) for each option and section in the `extraConfig` of the given components."""
     for component in components:
-        yield from _walk_options(_parse_extra_config(values, facts, component), (component, "extraConfig"))
+        yield from _walk_agent_options(_parse_extra_config(values, facts, component), (component, "extraConfig"))
 
 
-def _index_options(values: Values, facts: Facts, component: str) -> dict[str, AgentOption]:
+def _index_agent_options(values: Values, facts: Facts, component: str) -> dict[str, AgentOption]:
     """Return the options and sections in a component's `extraConfig`, by dotted name."""
-    return {_format_option(path): (path, value) for path, value in _iter_extra_config(values, facts, component)}
+    return {_format_option_name(path): (path, value) for path, value in _iter_extra_config(values, facts, component)}
 
 
-def _walk_options(config: Any, path: KeyPath) -> Iterator[AgentOption]:
+def _walk_agent_options(config: Any, path: KeyPath) -> Iterator[AgentOption]:
     """Yield (path, value) for each option and section, including sections nested in lists."""
     if isinstance(config, Mapping):
         for key, value in config.items():
             yield (*path, key), value
-            yield from _walk_options(value, (*path, key))
+            yield from _walk_agent_options(value, (*path, key))
     elif isinstance(config, list):
         for position, value in enumerate(config):
-            yield from _walk_options(value, (*path, position))
+            yield from _walk_agent_options(value, (*path, position))
 
 
-def _format_option(path: KeyPath) -> str:
-    """Return an option's name as Consul documents it: without the component, `extraConfig` and list indexes."""
+def _format_option_name(path: KeyPath) -> str:
+    """Return an option's dotted name, such as `ports.grpc` for the path `server.extraConfig.ports.grpc`."""
     return ".".join(str(key) for key in path[2:] if not isinstance(key, int))
 
 
@@ -67,8 +67,8 @@ def _suggest_removal(path: KeyPath) -> Hint:
 
 
 # the chart value for each kind of `prefix_filter` entry, with the sign that starts such an entry
-_FILTERS = (("allowList", "+"), ("blockList", "-"))
-_STATSD = "global.metrics.datadog.dogstatsd"
+_PREFIX_FILTER_SIGNS = (("allowList", "+"), ("blockList", "-"))
+_DOGSTATSD_KEY = "global.metrics.datadog.dogstatsd"
 
 
 def _check_repeated_option(values: Values, facts: Facts, option: str, chart_key: str) -> Iterator[RuleFinding]:
@@ -83,7 +83,7 @@ def _check_repeated_option(values: Values, facts: Facts, option: str, chart_key:
     )
     replacement = set_to(chart_key, value)
     if option == "prefix_filter" and isinstance(value, list):
-        lists = {key: [text[1:] for text in map(str, value) if text[:1] == sign] for key, sign in _FILTERS}
+        lists = {key: [text[1:] for text in map(str, value) if text[:1] == sign] for key, sign in _PREFIX_FILTER_SIGNS}
         replacement = combine_hints(
             *([set_to(f"{chart_key}.{key}", names) for key, names in lists.items() if names] or [replacement])
         )
@@ -95,7 +95,7 @@ def _check_repeated_option(values: Values, facts: Facts, option: str, chart_key:
 
 
 def _is_dogstatsd_enabled(values: Values, facts: Facts) -> bool:
-    return bool(facts.agent_metrics and get_value(values, f"{_STATSD}.enabled"))
+    return bool(facts.agent_metrics and get_value(values, f"{_DOGSTATSD_KEY}.enabled"))
 
 
 @rule("invalid")
@@ -130,14 +130,14 @@ def extra_config_repeats_prefix_filter(values: Values, facts: Facts) -> Iterator
 def extra_config_repeats_statsd_tags(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The chart already sets `dogstatsd_tags`. With two definitions, the result depends on file order."""
     if facts.server and _is_dogstatsd_enabled(values, facts):
-        yield from _check_repeated_option(values, facts, "dogstatsd_tags", f"{_STATSD}.dogstatsdTags")
+        yield from _check_repeated_option(values, facts, "dogstatsd_tags", f"{_DOGSTATSD_KEY}.dogstatsdTags")
 
 
 @rule("invalid")
 def extra_config_repeats_statsd_address(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The chart already sets `dogstatsd_addr`. With two definitions, the result depends on file order."""
     if facts.server and _is_dogstatsd_enabled(values, facts):
-        yield from _check_repeated_option(values, facts, "dogstatsd_addr", f"{_STATSD}.dogstatsdAddr")
+        yield from _check_repeated_option(values, facts, "dogstatsd_addr", f"{_DOGSTATSD_KEY}.dogstatsdAddr")
 
 
 @rule("broken")
@@ -160,14 +160,15 @@ def extra_config_not_json(values: Values, facts: Facts) -> Iterator[RuleFinding]
         except json.JSONDecodeError as error:
             message = f"{path} is not valid JSON: {_describe_json_error(error)}"
             yield RuleFinding(
-                message, (path,), _suggest_json(expanded.text), offset=expanded.find_source_offset(error.pos)
+                message, (path,), _suggest_json_fix(expanded.text), offset=expanded.find_source_offset(error.pos)
             )
             continue
         if not isinstance(parsed, dict):
             yield RuleFinding(f"{path} is not a JSON object", (path,), expected="{...}")
 
 
-def _suggest_json(config: str) -> str:
+def _suggest_json_fix(config: str) -> str:
+    """Return the hint for invalid JSON, pointing out if `config` looks like HCL."""
     if re.match(r"\s*[A-Za-z_]+\s*(=|\{|\"[^\"]*\"\s*\{)", config):
         return "this looks like HCL, but the agent expects JSON; use a JSON string or a YAML map"
     return "use a JSON string or a YAML map"
@@ -189,27 +190,33 @@ def token_in_extra_config(values: Values, facts: Facts) -> Iterator[RuleFinding]
             secret.path for secret in find_secrets(_parse_extra_config(values, facts, component))
         ):
             path = (component, "extraConfig", *secret_path)
-            message = f"{component}.extraConfig contains a secret ({_format_option(path)}) in plain text"
-            yield RuleFinding(message, (path,), suggest_config_secret(values, component, path, _format_option(path)))
+            message = f"{component}.extraConfig contains a secret ({_format_option_name(path)}) in plain text"
+            yield RuleFinding(
+                message, (path,), suggest_config_secret(values, component, path, _format_option_name(path))
+            )
 
 
 @rule("warning")
 def renamed_agent_option(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Agents still accept the deprecated option and log a warning. A later Consul version will reject it."""
     for path, value in _iter_extra_config(values, facts, "server", "client"):
-        new_name = bundle.load_table("renamed_options").get(_format_option(path))
+        new_name = bundle.load_table("renamed_options").get(_format_option_name(path))
         # extra-config-hides-api and extra-config-without-ca report these
-        if value is True and (_format_option(path) in _VERIFY_OPTIONS if facts.tls else _is_missing_ca(values, path)):
+        if value is True and (
+            _format_option_name(path) in _VERIFY_OPTIONS if facts.tls else _is_missing_ca(values, path)
+        ):
             continue
         if new_name:
             renamed = (Edit(path, REMOVED), Edit((*path[:2], *new_name.split(".")), value))
             yield RuleFinding(
-                f"agent option {_format_option(path)} was renamed",
+                f"agent option {_format_option_name(path)} was renamed",
                 (path,),
                 Hint(f"replace it with {format_nested(new_name.split('.'), value)}", [renamed]),
             )
         elif new_name is not None:
-            yield RuleFinding(f"agent option {_format_option(path)} is deprecated", (path,), _suggest_removal(path))
+            yield RuleFinding(
+                f"agent option {_format_option_name(path)} is deprecated", (path,), _suggest_removal(path)
+            )
 
 
 # the ports that the chart's Services and probes use
@@ -221,8 +228,8 @@ _CHART_PORTS = {"http": 8500, "https": 8501, "grpc": 8502, "grpc_tls": 8502, "dn
 def extra_config_moves_port(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Services, probes and other agents keep using the chart's ports when `extraConfig` overrides them."""
     for path, value in _iter_extra_config(values, facts, "server", "client"):
-        port_name = _format_option(path).removeprefix("ports.")
-        chart_port = _CHART_PORTS.get(port_name) if _format_option(path).startswith("ports.") else None
+        port_name = _format_option_name(path).removeprefix("ports.")
+        chart_port = _CHART_PORTS.get(port_name) if _format_option_name(path).startswith("ports.") else None
         if path[0] == "server" and port_name == "serf_lan":
             chart_port = to_int(values["server"]["ports"]["serflan"]["port"])
         if chart_port and isinstance(value, int) and value > 0 and value not in (chart_port, 8503):
@@ -255,7 +262,7 @@ def extra_config_hides_api(values: Values, facts: Facts) -> Iterator[RuleFinding
     """
     scheme = "https" if facts.tls else "http"
     for component in ("server", "client"):
-        options = _index_options(values, facts, component)
+        options = _index_agent_options(values, facts, component)
         if options and component == "client" and values["client"]["readinessProbe"]:
             continue
         # client agents get client_addr from their command line, which overrides extraConfig
@@ -267,7 +274,7 @@ def extra_config_hides_api(values: Values, facts: Facts) -> Iterator[RuleFinding
                     "the agents will never become ready: the readiness probe uses 127.0.0.1, but they listen only on "
                     f"{value}",
                     (path,),
-                    _suggest_removal(path).with_suffix(", or add 127.0.0.1 to it"),
+                    _suggest_removal(path).with_suffix(", or add the address 127.0.0.1"),
                 )
             elif all(re.match(_LOOPBACK, address) for address in value.split()):
                 yield RuleFinding(
@@ -276,7 +283,7 @@ def extra_config_hides_api(values: Values, facts: Facts) -> Iterator[RuleFinding
         path, value = options.get(f"ports.{scheme}", ((), 1))
         if isinstance(value, int) and value <= 0 and (component == "server" or not facts.tls):
             message = (
-                f"the agents will never become ready: this disables {scheme.upper()}, which the readiness probe uses"
+                f"the agents will never become ready: the readiness probe uses {scheme.upper()}, which is disabled"
             )
             yield RuleFinding(message, (path,), _suggest_removal(path))
         path, value = next((options[name] for name in _VERIFY_OPTIONS if name in options), ((), False))
@@ -290,7 +297,7 @@ def extra_config_hides_api(values: Values, facts: Facts) -> Iterator[RuleFinding
 
 def _is_missing_ca(values: Values, path: KeyPath) -> bool:
     """Return whether `path` is a certificate verification option in an `extraConfig` that specifies no CA."""
-    verifies = re.fullmatch(r"(tls\.(defaults|grpc|https|internal_rpc)\.)?verify_\w+", _format_option(path))
+    verifies = re.fullmatch(r"(tls\.(defaults|grpc|https|internal_rpc)\.)?verify_\w+", _format_option_name(path))
     return bool(verifies) and not has_agent_option(values, str(path[0]), "ca_file", "ca_path")
 
 
@@ -299,7 +306,7 @@ def extra_config_without_ca(values: Values, facts: Facts) -> Iterator[RuleFindin
     """An agent that verifies certificates will not start without a CA certificate."""
     for path, value in _iter_extra_config(values, facts, "server", "client") if not facts.tls else ():
         if value is True and _is_missing_ca(values, path):
-            message = f"the agents will not start: {_format_option(path)} requires a CA, but TLS is disabled"
+            message = f"the agents will not start: {_format_option_name(path)} requires a CA, but TLS is disabled"
             hint = combine_hints(
                 set_to("global.tls.enabled", True), *suggest_tls_prerequisites(values, facts), remove(path)
             )
@@ -350,7 +357,7 @@ def extra_config_undoes_chart(values: Values, facts: Facts) -> Iterator[RuleFind
     global_values, server = values["global"], values["server"]
     expect = to_int(server["bootstrapExpect"] or server["replicas"])
     for path, value in _iter_extra_config(values, facts, "server"):
-        name = _format_option(path)
+        name = _format_option_name(path)
         chart_value, chart_key = {
             "server": (True, "server.enabled"),
             "acl.enabled": (True if facts.acls else None, "global.acls.manageSystemACLs"),
@@ -387,7 +394,7 @@ def acl_deny_without_tokens(values: Values, facts: Facts) -> Iterator[RuleFindin
 
     This setup works if the anonymous token has the required permissions, or if each component has its own token.
     """
-    options = _index_options(values, facts, "server") if facts.server and not facts.acls else {}
+    options = _index_agent_options(values, facts, "server") if facts.server and not facts.acls else {}
     option_values = {name: value for name, (_, value) in options.items()}
     policy = next(
         (name for name in ("acl.default_policy", "acl_default_policy") if option_values.get(name) == "deny"), ""

@@ -269,7 +269,7 @@ def named_partition_beside_servers(values: Values, facts: Facts) -> Iterator[Rul
     name = values["global"]["adminPartitions"]["name"]
     if facts.partitions and facts.server and not facts.client and name != "default":
         yield RuleFinding(
-            "this partition will not be created, because the release runs its own servers",
+            f"partition {name} will not be created because the release runs its own servers",
             ("global.adminPartitions.name", "server.enabled"),
             _DEFAULT_PARTITION_HINT
             if name in _RESERVED_NAMES
@@ -311,6 +311,7 @@ def vault_partition_without_role(values: Values, facts: Facts) -> Iterator[RuleF
 
 
 def _check_reserved_namespace(values: Values, component: str) -> Iterator[RuleFinding]:
+    """Report a `consulDestinationNamespace` that Consul reserves."""
     path = f"{component}.consulNamespaces.consulDestinationNamespace"
     if (name := get_value(values, path)) in _RESERVED_NAMES:
         hint = set_to_user_choice(path, "mesh").with_suffix(" to a different namespace")

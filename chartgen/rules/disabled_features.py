@@ -18,7 +18,7 @@ _INHERITED_FROM = {
     "connectInject.apiGateway.managedGatewayClass.metrics": "global.metrics.enabled",
 }
 # the `enabled` key of this section does not control its other value
-_INDEPENDENT = ("connectInject", "multiportServiceRegistration")
+_UNGATED_SECTION = ("connectInject", "multiportServiceRegistration")
 
 
 def check(
@@ -33,10 +33,10 @@ def check(
         for path in schema.index_defaults()
         if path[-1] == "enabled" and not schema.find_unsupported_section(path)
     ]
-    disabled = [section for section in sections if not _is_enabled(effective, section)]
+    disabled = [section for section in sections if not _is_section_enabled(effective, section)]
     for section in disabled:
         section_values = tree.get_value(user, section)
-        if not isinstance(section_values, Mapping) or "enabled" in section_values or section == _INDEPENDENT:
+        if not isinstance(section_values, Mapping) or "enabled" in section_values or section == _UNGATED_SECTION:
             continue
         # values in a subsection with its own `enabled` depend on that key, and all values depend on the enclosing
         # sections
@@ -58,7 +58,8 @@ def check(
             yield Finding("settings-of-what-is-off", message, path=changed[0], spans=spans, hint=hint)
 
 
-def _is_enabled(effective: Mapping[str, Any], section: KeyPath) -> bool:
+def _is_section_enabled(effective: Mapping[str, Any], section: KeyPath) -> bool:
+    """Return whether the section's `enabled` key is true, resolving "-" through `_INHERITED_FROM`."""
     state = tree.get_value(effective, (*section, "enabled"))
     if state == "-" and format_path(section) in _INHERITED_FROM:
         state = tree.get_value(effective, _INHERITED_FROM[format_path(section)].split("."))

@@ -85,7 +85,8 @@ def _is_image_pinned(values: Values, key: str) -> bool:
     return is_known and image != get_value(schema.load_defaults(), key)
 
 
-def _list_mismatched_keys(values: Values, version: str) -> list[str]:
+def _list_mismatched_image_keys(values: Values, version: str) -> list[str]:
+    """Return the keys of the pinned images that do not belong to Consul `version`."""
     return [
         key
         for key in image_versions.IMAGE_KEYS
@@ -103,7 +104,7 @@ def _describe_upgrade(values: Values, servers: MinorVersion, target: str) -> str
         steps = f"Upgrade a running cluster to {oldest} with the official chart, in steps (next: {following})"
         return f"{steps}. {_describe_new_installation(values)}"
     step = next(name for name in consul_versions.load_supported_versions() if parse_minor_version(name) > servers)
-    keys = _list_mismatched_keys(values, step)
+    keys = _list_mismatched_image_keys(values, step)
     if step == consul_versions.get_current_version().name and keys:
         action: str = _suggest_matching_images(values, keys, step)
     else:
@@ -118,8 +119,11 @@ def _describe_upgrade(values: Values, servers: MinorVersion, target: str) -> str
 
 
 def _describe_new_installation(values: Values) -> str:
+    """Return a sentence that names the images to use for a new installation."""
     chart = consul_versions.get_current_version().name
-    return f"For a new installation, {_suggest_matching_images(values, _list_mismatched_keys(values, chart), chart)}"
+    return (
+        f"For a new installation, {_suggest_matching_images(values, _list_mismatched_image_keys(values, chart), chart)}"
+    )
 
 
 def _suggest_matching_images(values: Values, keys: Sequence[str], version: str) -> Hint:
@@ -127,6 +131,7 @@ def _suggest_matching_images(values: Values, keys: Sequence[str], version: str) 
 
 
 def _make_image_hint(images: Mapping[str, str]) -> Hint:
+    """Return a hint to set each key in `images` to the corresponding image."""
     edits = tuple(Edit(tuple(key.split(".")), image) for key, image in images.items())
     # for images of other publishers only the version is known, so there is no value to set
     alternatives = [edits] if all(map(image_name.parse_reference, images.values())) else []

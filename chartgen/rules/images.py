@@ -17,7 +17,7 @@ from chartgen.rules.rule import RuleFinding, rule
 from chartgen.schema import consul_versions
 from chartgen.schema.facts import Facts
 
-_ENTERPRISE = "hashicorp/consul-enterprise"
+_ENTERPRISE_REPOSITORY = "hashicorp/consul-enterprise"
 
 
 @rule("warning")
@@ -145,7 +145,7 @@ def known_hole(values: Values, facts: Facts) -> Iterator[RuleFinding]:
         vulnerabilities = [
             (cve, vulnerability)
             for cve, vulnerability in image_versions.find_vulnerabilities(image).items()
-            if all(_is_enabled(values, facts, key) for key in vulnerability.get("when", ()))
+            if all(_is_feature_enabled(values, facts, key) for key in vulnerability.get("when", ()))
         ]
         if not vulnerabilities:
             continue
@@ -160,7 +160,7 @@ def known_hole(values: Values, facts: Facts) -> Iterator[RuleFinding]:
         eol_version = ""
 
 
-def _is_enabled(values: Values, facts: Facts, key: str) -> bool:
+def _is_feature_enabled(values: Values, facts: Facts, key: str) -> bool:
     """Return whether a boolean value, such as `connectInject.enabled`, is in effect."""
     section, _, _ = key.rpartition(".")
     return bool(get_value(values, key)) if "." in section else facts.is_enabled(section)
@@ -195,7 +195,7 @@ def injector_of_newer_release(values: Values, facts: Facts) -> Iterator[RuleFind
 
 
 def _is_enterprise_server(values: Values) -> bool | None:
-    """Return whether the servers run Consul Enterprise; None if the image name does not tell."""
+    """Return whether the servers run Consul Enterprise, or None if the image name does not show the edition."""
     image = str(values["server"]["image"] or values["global"]["image"])
     if image_versions.is_enterprise(image):
         return True
@@ -216,7 +216,7 @@ def enterprise_setting_with_community_image(values: Values, facts: Facts) -> Ite
         if parse_minor_version(tag) != image_versions.UNKNOWN_VERSION
         else consul_versions.get_current_version().version
     )
-    enterprise_image = f"{image_versions.find_newest_patch(f'{_ENTERPRISE}:{version}')}-ent"
+    enterprise_image = f"{image_versions.find_newest_patch(f'{_ENTERPRISE_REPOSITORY}:{version}')}-ent"
     for is_enabled, path, subject in (
         (facts.namespaces, "global.enableConsulNamespaces", "namespaces require"),
         (facts.partitions, "global.adminPartitions.enabled", "admin partitions require"),

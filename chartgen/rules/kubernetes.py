@@ -17,7 +17,13 @@ from chartgen.values import helm_scalar, tree
 
 _MIB = 1024**2
 # fields that only the `securityContext` of a container has
-_CONTAINER_ONLY = ("allowPrivilegeEscalation", "capabilities", "privileged", "procMount", "readOnlyRootFilesystem")
+_CONTAINER_ONLY_FIELDS = (
+    "allowPrivilegeEscalation",
+    "capabilities",
+    "privileged",
+    "procMount",
+    "readOnlyRootFilesystem",
+)
 
 
 def build_usage_predicates(values: Values, facts: Facts) -> Mapping[KeyPath, Callable[[], Any]]:
@@ -54,6 +60,7 @@ _Resources: TypeAlias = tuple[tuple[KeyPath, Mapping[str, Any]], ...]
 
 
 def _iter_used_resources(values: Values, facts: Facts) -> Iterator[tuple[KeyPath, Mapping[str, Any]]]:
+    """Yield (path, map) for each `resources` map of an enabled component."""
     predicates, is_used = build_usage_predicates(values, facts), dict[KeyPath, bool]()
     for path, resources in facts.resources:
         parent = path[:-1]
@@ -122,7 +129,7 @@ def container_security_in_pod(values: Values, facts: Facts) -> Iterator[RuleFind
     """The ACL and TLS jobs also use this security context for their pod, where container-only fields are invalid."""
     for name, is_enabled in (("aclInit", facts.acl_init), ("tlsInit", facts.tls_init)):
         context = values["server"]["containerSecurityContext"][name]
-        for field in _CONTAINER_ONLY if is_enabled and isinstance(context, Mapping) else ():
+        for field in _CONTAINER_ONLY_FIELDS if is_enabled and isinstance(context, Mapping) else ():
             if context.get(field) is not None:
                 path = ("server", "containerSecurityContext", name, field)
                 yield RuleFinding(
@@ -253,7 +260,7 @@ def server_budget_below_quorum(values: Values, facts: Facts) -> Iterator[RuleFin
         path, tolerated = "server.disruptionBudget.maxUnavailable", (replicas - 1) // 2
         message = (
             f"the disruption budget allows {max_unavailable} of {replicas} servers to be unavailable, which "
-            "loses quorum"
+            "would lose quorum"
         )
         hint = (remove(path) | set_to(path, tolerated)).with_text(f"remove it, or set it to {tolerated}")
         yield RuleFinding(message, (path, "server.replicas"), hint)

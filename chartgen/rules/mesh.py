@@ -33,6 +33,7 @@ def cni_on_some_nodes(values: Values, facts: Facts) -> Iterator[RuleFinding]:
 
 
 def _check_injector_enabled(values: Values, key: str, subject: str) -> Iterator[RuleFinding]:
+    """Report that the component at `key` requires the injector, if the injector is disabled."""
     if not values["connectInject"]["enabled"]:
         message = f"{subject} the injector, which is disabled"
         yield report_missing_dependency(f"{key}.enabled", "connectInject.enabled", message)
@@ -160,6 +161,7 @@ def removed_mesh_global_mode(values: Values, facts: Facts) -> Iterator[RuleFindi
 
 
 def _check_gateway_names(values: Values, key: str) -> Iterator[RuleFinding]:
+    """Report missing and duplicate gateway names in the section `key`."""
     seen: dict[Any, KeyPath] = {}
     for path, gateway in iter_gateways(values, key):
         name = gateway.get("name")
@@ -194,7 +196,7 @@ def terminating_name_taken_by_ingress(values: Values, facts: Facts) -> Iterator[
     for path, gateway in iter_gateways(values, "terminatingGateways") if facts.terminating_gateways else ():
         name, name_path = gateway.get("name"), (*path, "name")
         if name and name in ingress_paths:
-            hint = set_to_user_choice(name_path, f"{name}-out").with_text("rename one of them")
+            hint = set_to_user_choice(name_path, f"{name}-out").with_text("rename one of the two gateways")
             yield RuleFinding(
                 f"the name {name} is already used by an ingress gateway",
                 (name_path, (*ingress_paths[name], "name")),
@@ -251,7 +253,7 @@ def ingress_later_port_unset(values: Values, facts: Facts) -> Iterator[RuleFindi
             if position and not (port or {}).get("port"):
                 hint = set_to_user_choice(
                     service.ports_path, _fill_example_port(service.ports, position, "port")
-                ).with_text("set port")
+                ).with_text("add a port key to this entry")
                 message = f"a port of ingress gateway {service.name} has no port number"
                 yield RuleFinding(message, ((*service.ports_path, position),), hint)
 
@@ -319,7 +321,7 @@ def datadog_two_collection_methods(values: Values, facts: Facts) -> Iterator[Rul
         dogstatsd_path, openmetrics_path = (
             f"global.metrics.datadog.{method}.enabled" for method in ("dogstatsd", "openMetricsPrometheus")
         )
-        hint = (set_to(dogstatsd_path, False) | set_to(openmetrics_path, False)).with_text("disable one of them")
+        hint = (set_to(dogstatsd_path, False) | set_to(openmetrics_path, False)).with_text("disable one of the two")
         yield RuleFinding(
             "DogStatsD and OpenMetrics are both enabled, so Datadog will receive each metric twice",
             (dogstatsd_path, openmetrics_path),
@@ -526,7 +528,7 @@ def consul_gateway_api_without_definitions(values: Values, facts: Facts) -> Iter
         return
     if facts.gateway_api_managed:
         yield RuleFinding(
-            "Consul's Gateway API group is enabled, but on OpenShift this value does not install its CRDs",
+            "Consul's Gateway API group is enabled, but on OpenShift global.crds does not install its CRDs",
             ("global.crds.consulapi.enabled", "global.openshift.crds.consulapi.enabled"),
             set_to("global.openshift.crds.consulapi.enabled", True).with_suffix(" instead"),
         )
@@ -592,7 +594,7 @@ def sidecar_listeners_on_one_port(values: Values, facts: Facts) -> Iterator[Rule
             continue
         free_port = next(number for number in count(port + 1) if number not in _SIDECAR_PORTS and number not in used)
         if port in _SIDECAR_PORTS:
-            hint = set_to_user_choice(path, free_port).with_text("choose a free port")
+            hint = set_to_user_choice(path, free_port).with_text(f"choose a free port, such as {free_port}")
             message = f"sidecars already use port {port} {_SIDECAR_PORTS[port]}"
             yield RuleFinding(message, (path,), hint, is_uncertain=port not in _ALWAYS_USED_PORTS)
         elif port in taken:

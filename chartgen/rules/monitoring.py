@@ -7,7 +7,7 @@ from chartgen.rules.helpers import Values
 from chartgen.rules.rule import RuleFinding, rule
 from chartgen.schema.facts import Facts
 
-_MONITORS = "global.metrics.podMonitors"
+_POD_MONITORS = "global.metrics.podMonitors"
 
 
 def _has_agent_monitors(values: Values, facts: Facts) -> bool:
@@ -28,7 +28,7 @@ def pod_monitors_without_metrics(values: Values, facts: Facts) -> Iterator[RuleF
     disabled = [f"global.metrics.{key}" for key in needed if not metrics[key]]
     if metrics["podMonitors"]["enabled"] and disabled:
         message = "PodMonitors are enabled, but the metrics that they scrape are disabled"
-        yield RuleFinding(message, (f"{_MONITORS}.enabled", *disabled), enable(*disabled))
+        yield RuleFinding(message, (f"{_POD_MONITORS}.enabled", *disabled), enable(*disabled))
 
 
 @rule("warning")
@@ -41,8 +41,8 @@ def pod_monitors_without_token(values: Values, facts: Facts) -> Iterator[RuleFin
     ):
         yield RuleFinding(
             "with ACLs enabled, Prometheus needs a token to scrape servers and client agents",
-            (f"{_MONITORS}.tokenSecret.secretName", "global.acls.manageSystemACLs", f"{_MONITORS}.enabled"),
-            set_to_user_choice(f"{_MONITORS}.tokenSecret.secretName", "prometheus-token").with_suffix(
+            (f"{_POD_MONITORS}.tokenSecret.secretName", "global.acls.manageSystemACLs", f"{_POD_MONITORS}.enabled"),
+            set_to_user_choice(f"{_POD_MONITORS}.tokenSecret.secretName", "prometheus-token").with_suffix(
                 " to a Secret with a token that has agent:read"
             ),
         )
@@ -55,8 +55,8 @@ def pod_monitors_without_ca(values: Values, facts: Facts) -> Iterator[RuleFindin
     if _has_agent_monitors(values, facts) and facts.server and facts.tls and facts.vault and not ca_secret:
         yield RuleFinding(
             "Prometheus cannot verify the server certificates, because the CA is in Vault",
-            (f"{_MONITORS}.caSecret.secretName", "global.secretsBackend.vault.enabled", f"{_MONITORS}.enabled"),
-            set_to_user_choice(f"{_MONITORS}.caSecret.secretName", "consul-ca").with_suffix(
+            (f"{_POD_MONITORS}.caSecret.secretName", "global.secretsBackend.vault.enabled", f"{_POD_MONITORS}.enabled"),
+            set_to_user_choice(f"{_POD_MONITORS}.caSecret.secretName", "consul-ca").with_suffix(
                 " to a Secret with the CA certificate"
             ),
         )
@@ -80,7 +80,7 @@ def client_metrics_behind_tls(values: Values, facts: Facts) -> Iterator[RuleFind
         )
         text = 'add prometheus.io/port: "8501" and prometheus.io/scheme: https to client.annotations'
         yield RuleFinding(
-            "Prometheus cannot scrape client agents: it uses port 8500, which is closed when TLS is enabled",
+            "Prometheus will scrape client agents on port 8500, which is closed when TLS is enabled",
             ("global.metrics.enableAgentMetrics", "client.enabled", "global.tls.httpsOnly"),
             text if isinstance(annotations, str) else edits.with_text(text),
         )

@@ -30,7 +30,7 @@ _SECRET_REFERENCES = (
 
 def check_values(merged: MergedValues, reported: Collection[KeyPath]) -> Iterator[Finding]:
     """Report plain-text secrets and redacted values. Secrets at the `reported` paths are skipped."""
-    for path, secrets in _group_by_path(merged.user).items():
+    for path, secrets in _group_secrets_by_path(merged.user).items():
         if path not in reported:
             detail = "" if secrets == [path[-1]] else f" ({', '.join(secrets)})"
             yield Finding(
@@ -38,7 +38,7 @@ def check_values(merged: MergedValues, reported: Collection[KeyPath]) -> Iterato
                 f"{format_path(path)} contains a secret{detail} in plain text",
                 path=path,
                 spans=values.find_key_spans(path, merged.sources),
-                hint=_suggest_move(merged.user, path),
+                hint=_suggest_moving_secret(merged.user, path),
             )
     for path, value in tree.walk(merged.user):
         if is_redacted(value):
@@ -48,7 +48,7 @@ def check_values(merged: MergedValues, reported: Collection[KeyPath]) -> Iterato
 
 def check_patches(patches: Source) -> Iterator[Finding]:
     """Yield a warning for each secret in a patches file."""
-    for path in _group_by_path(patches.data):
+    for path in _group_secrets_by_path(patches.data):
         if str(path[-1]).endswith(".crt"):
             continue
         if tree.get_value(patches.data, path[:2]).get("kind") == "Secret":
@@ -72,7 +72,8 @@ def suggest_config_secret(user: Mapping[str, Any], component: str, path: KeyPath
     )
 
 
-def _group_by_path(data: Any) -> dict[KeyPath, list[str]]:
+def _group_secrets_by_path(data: Any) -> dict[KeyPath, list[str]]:
+    """Return the names of the plain-text secrets in `data`, by key path."""
     names: dict[KeyPath, list[str]] = {}
     for secret in find_secrets(data):
         if secret.name not in names.setdefault(secret.path, []):
@@ -80,7 +81,8 @@ def _group_by_path(data: Any) -> dict[KeyPath, list[str]]:
     return names
 
 
-def _suggest_move(user: Mapping[str, Any], path: KeyPath) -> Hint | str:
+def _suggest_moving_secret(user: Mapping[str, Any], path: KeyPath) -> Hint | str:
+    """Return a hint for moving the secret at `path` into a Kubernetes Secret."""
     match path:
         case (str(component), *_, "extraEnvironmentVars", str(name)):
             variable, env = {"name": name, "valueFrom": _make_secret_key_ref(name)}, ("pods", component, "env")

@@ -43,7 +43,7 @@ def proxy_without_exceptions(values: Values, facts: Facts) -> Iterator[RuleFindi
         exceptions = [variable.value for variable in no_proxy_variables]
         if proxy is None or None in exceptions or proxy.path in reported:
             continue
-        missing = [*_find_missing_exceptions(values, facts, workload, proxy, ",".join(filter(None, exceptions)))]
+        missing = [*_find_missing_no_proxy_entries(values, facts, workload, proxy, ",".join(filter(None, exceptions)))]
         if missing:
             reported.add(proxy.path)
             destinations = " and ".join(missing)
@@ -69,10 +69,10 @@ def _suggest_no_proxy(values: Values, proxy_path: KeyPath, no_proxy_paths: list[
     )
 
 
-def _find_missing_exceptions(
+def _find_missing_no_proxy_entries(
     values: Values, facts: Facts, workload: str, proxy: _EnvVariable, exceptions: str
 ) -> Iterator[str]:
-    """Yield each destination of a workload that is missing from `NO_PROXY`."""
+    """Yield each address or range that the workload must reach directly but `NO_PROXY` lacks."""
     entries = [entry.strip() for entry in exceptions.split(",")]
     if "*" in entries:
         return

@@ -79,6 +79,7 @@ def vault_acls_without_token_source(values: Values, facts: Facts) -> Iterator[Ru
 
 
 def _check_vault_role(values: Values, role: str, subject: str) -> Iterator[RuleFinding]:
+    """Report the Vault role key `role` if it is unset. `subject` names the pods that need the role."""
     if not get_value(values, f"{_VAULT}.{role}"):
         message = f"Vault is enabled, but no Vault role is set for {subject}"
         hint = set_to_user_choice(f"{_VAULT}.{role}", "consul").with_suffix(

@@ -14,12 +14,12 @@ from chartgen.schema.facts import Facts
 
 _HOSTS_HINT = set_to_user_choice("externalServers.hosts", ["consul.example.com"])
 _CA_HINT = set_to_user_choice("global.tls.caCert.secretName", "consul-ca")
-_SERVER_NAME = "externalServers.tlsServerName"
-_AUTOLOAD = "global.enterpriseLicense.enableLicenseAutoload"
+_TLS_SERVER_NAME_KEY = "externalServers.tlsServerName"
+_LICENSE_AUTOLOAD_KEY = "global.enterpriseLicense.enableLicenseAutoload"
 _NO_HOSTS_FINDING = RuleFinding(
     "external servers are enabled, but externalServers.hosts is empty",
     ("externalServers.enabled", "externalServers.hosts"),
-    _HOSTS_HINT.with_suffix(" to their addresses"),
+    _HOSTS_HINT.with_suffix(" to the server addresses"),
 )
 
 
@@ -77,7 +77,7 @@ def server_replicas_none(values: Values, facts: Facts) -> Iterator[RuleFinding]:
         path = "server.replicas"
         hint = set_to_user_choice(path, 3).with_suffix(" to 1, 3 or 5")
         if bootstrap_expect > 0:
-            hint = set_to(path, bootstrap_expect).with_suffix(" to start them again")
+            hint = set_to(path, bootstrap_expect).with_suffix(" to start the servers again")
         yield RuleFinding("servers are enabled, but have no replicas", (path,), hint, is_uncertain=bootstrap_expect > 0)
 
 
@@ -179,8 +179,8 @@ def license_not_autoloaded(values: Values, facts: Facts) -> Iterator[RuleFinding
     """Consul 1.10 and later read the license only at startup. The job that applies it later is for older versions."""
     if facts.server and facts.has_license and not facts.vault and not facts.license_autoload:
         message = "license autoloading is disabled, and the job that applies the license only works before Consul 1.10"
-        hint = remove(_AUTOLOAD).with_suffix(", unless global.image is older than 1.10")
-        yield RuleFinding(message, (_AUTOLOAD, "global.image"), hint)
+        hint = remove(_LICENSE_AUTOLOAD_KEY).with_suffix(", unless global.image is older than 1.10")
+        yield RuleFinding(message, (_LICENSE_AUTOLOAD_KEY, "global.image"), hint)
 
 
 @rule("broken")
@@ -188,8 +188,8 @@ def license_job_under_vault(values: Values, facts: Facts) -> Iterator[RuleFindin
     """With Vault, the job that applies the license reads a file that does not exist in its pod."""
     if facts.server and facts.vault and facts.has_license and not facts.license_autoload:
         message = "the license job cannot read the license from Vault, and will fail after 20 minutes"
-        hint = remove(_AUTOLOAD).with_suffix("; the servers read the license directly from Vault")
-        yield RuleFinding(message, (_AUTOLOAD, "global.secretsBackend.vault.enabled"), hint)
+        hint = remove(_LICENSE_AUTOLOAD_KEY).with_suffix("; the servers read the license directly from Vault")
+        yield RuleFinding(message, (_LICENSE_AUTOLOAD_KEY, "global.secretsBackend.vault.enabled"), hint)
 
 
 @rule("broken")
@@ -266,7 +266,7 @@ def external_hosts_only_first(values: Values, facts: Facts) -> Iterator[RuleFind
         if all(map(_is_ip_address, hosts)):
             suffix = (
                 " together with externalServers.tlsServerName"
-                if facts.tls and not get_value(values, _SERVER_NAME)
+                if facts.tls and not get_value(values, _TLS_SERVER_NAME_KEY)
                 else ""
             )
             hint = hint.with_suffix(f', or to ["exec=echo {" ".join(hosts)}"]{suffix}')
@@ -281,15 +281,15 @@ def external_tls_without_server_name(values: Values, facts: Facts) -> Iterator[R
     An `exec=` command is not a host name, so every TLS handshake fails. With an IP address this is only a warning: it
     works if the certificate lists that address.
     """
-    host = str(facts.external_server_host or "") if facts.tls and not get_value(values, _SERVER_NAME) else ""
+    host = str(facts.external_server_host or "") if facts.tls and not get_value(values, _TLS_SERVER_NAME_KEY) else ""
     is_command = host.startswith("exec=")
     if is_command or _is_ip_address(host):
         problem = "will fail: an exec= command provides no server name"
         problem = problem if is_command else f"will work only if the certificate lists {host}"
         yield RuleFinding(
             f"TLS connections to the external servers {problem}",
-            (("externalServers", "hosts", 0), _SERVER_NAME),
-            set_to(_SERVER_NAME, f"server.{values['global']['datacenter']}.{values['global']['domain']}"),
+            (("externalServers", "hosts", 0), _TLS_SERVER_NAME_KEY),
+            set_to(_TLS_SERVER_NAME_KEY, f"server.{values['global']['datacenter']}.{values['global']['domain']}"),
             is_uncertain=not is_command,
         )
 

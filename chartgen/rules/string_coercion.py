@@ -28,6 +28,7 @@ def check(user: Mapping[str, Any], sources: Sequence[Source]) -> Iterator[Findin
 
 
 def _iter_coerced_values(user: Mapping[str, Any]) -> Iterator[tuple[KeyPath, Any]]:
+    """Yield (path, value) for each number or boolean in `extraEnvironmentVars` and `nodeMeta`."""
     for path, value in tree.walk(user, into_lists=False):
         is_number = isinstance(value, (bool, int, float))
         if is_number and len(path) > 1 and path[-2] in _STRING_MAPS and nodes.find_node(path[:-1]) is not None:

@@ -66,6 +66,7 @@ def _list_templated_values(facts: Facts) -> list[tuple[KeyPath, str]]:
 
 
 def _check_templates(facts: Facts, kind: str, pattern: str) -> Iterator[RuleFinding]:
+    """Report each template error of the given `kind` in the values, using `pattern` as the message."""
     for path, text in facts.memoize(_list_templated_values):
         if try_replace_name_actions(text) is not None or not templated.is_value_used(path, facts):
             continue

@@ -11,7 +11,7 @@ from chartgen.rules.rule import RuleFinding, report_missing_dependency, rule
 from chartgen.schema.facts import Facts
 
 
-def _filter_customized(values: Values, *paths: str) -> list[str]:
+def _list_customized_paths(values: Values, *paths: str) -> list[str]:
     """Return the paths whose value is neither empty nor the default."""
     return [
         path
@@ -23,7 +23,9 @@ def _filter_customized(values: Values, *paths: str) -> list[str]:
 def _report_unused(enabled_path: str, paths: list[str], message: str, prerequisites: str = "") -> RuleFinding:
     """Report values that have no effect while `enabled_path` is false. Enabling it also requires `prerequisites`."""
     # remove the whole Secret reference, including its secretKey
-    removal = remove(*dict.fromkeys(path.removesuffix(".secretName") for path in paths)).with_text("remove them")
+    removal = remove(*dict.fromkeys(path.removesuffix(".secretName") for path in paths)).with_text(
+        "remove these values"
+    )
     hint = set_to(enabled_path, True) | removal
     if prerequisites:
         hint = removal.with_suffix(f", or set {enabled_path}: true, which requires {prerequisites}")
@@ -45,7 +47,7 @@ def settings_of_another_switch(values: Values, facts: Facts) -> Iterator[RuleFin
     """These values have no effect until their feature is enabled by a key elsewhere in the values."""
     for path, enabled_path in _ENABLED_BY.items():
         if (
-            _filter_customized(values, path)
+            _list_customized_paths(values, path)
             and not get_value(values, enabled_path)
             and (facts.cni or "cni" not in path)
         ):
@@ -58,7 +60,7 @@ def pod_security_context_unused(values: Values, facts: Facts) -> Iterator[RuleFi
     """Despite its name, `global.podSecurityContext` applies only to the job that saves gateway manifests."""
     path = "global.podSecurityContext.enabled"
     if get_value(values, path) and not values["global"]["generateManifests"]:
-        message = "this security context applies only to the global.generateManifests job, which is disabled"
+        message = "global.podSecurityContext applies only to the global.generateManifests job, which is disabled"
         hint = remove(path).with_text("remove it; use pods.defaults.securityContext to configure all pods")
         yield RuleFinding(message, (path, "global.generateManifests"), hint)
 
@@ -67,7 +69,7 @@ def pod_security_context_unused(values: Values, facts: Facts) -> Iterator[RuleFi
 def vault_settings_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Vault values have no effect unless Vault is enabled."""
     vault = "global.secretsBackend.vault"
-    customized = _filter_customized(
+    customized = _list_customized_paths(
         values, *(path for path in schema.list_section_paths(vault) if path != f"{vault}.enabled")
     )
     if customized and not facts.vault:
@@ -94,7 +96,7 @@ def external_hosts_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]
 @rule("warning")
 def tls_settings_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """TLS values have no effect unless TLS is enabled, so connections stay unencrypted."""
-    customized = _filter_customized(
+    customized = _list_customized_paths(
         values, "global.tls.caCert.secretName", "global.tls.caKey.secretName", "server.serverCert.secretName",
         "global.tls.enableAutoEncrypt", "global.tls.serverAdditionalDNSSANs",
     )  # fmt: skip
@@ -106,7 +108,7 @@ def tls_settings_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
 def acl_tokens_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """ACL tokens have no effect unless ACLs are enabled, so access stays unrestricted."""
     names = ("bootstrapToken", "replicationToken", "partitionToken")
-    customized = _filter_customized(values, *(f"global.acls.{name}.secretName" for name in names))
+    customized = _list_customized_paths(values, *(f"global.acls.{name}.secretName" for name in names))
     if customized and not facts.acls:
         yield _report_unused("global.acls.manageSystemACLs", customized, "ACL tokens are set, but ACLs are disabled")
 
@@ -114,7 +116,9 @@ def acl_tokens_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
 @rule("warning")
 def federation_settings_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The primary datacenter and its gateways are ignored unless federation is enabled."""
-    customized = _filter_customized(values, "global.federation.primaryDatacenter", "global.federation.primaryGateways")
+    customized = _list_customized_paths(
+        values, "global.federation.primaryDatacenter", "global.federation.primaryGateways"
+    )
     if customized and not values["global"]["federation"]["enabled"]:
         message = "a primary datacenter is set, but federation is disabled"
         yield _report_unused("global.federation.enabled", customized, message, "TLS and a mesh gateway")
@@ -126,9 +130,9 @@ def namespace_settings_unused(values: Values, facts: Facts) -> Iterator[RuleFind
     customized: list[str | KeyPath] = []
     for section in filter(facts.is_enabled, ("connectInject", "syncCatalog")):
         names = ("consulDestinationNamespace", "mirroringK8SPrefix")
-        customized += _filter_customized(values, *(f"{section}.consulNamespaces.{name}" for name in names))
+        customized += _list_customized_paths(values, *(f"{section}.consulNamespaces.{name}" for name in names))
     for section in filter(facts.is_enabled, ("ingressGateways", "terminatingGateways")):
-        customized += _filter_customized(values, f"{section}.defaults.consulNamespace")
+        customized += _list_customized_paths(values, f"{section}.defaults.consulNamespace")
         gateway_namespaces = (
             (path, gateway.get("consulNamespace")) for path, gateway in iter_gateways(values, section)
         )
@@ -146,7 +150,7 @@ def namespace_settings_unused(values: Values, facts: Facts) -> Iterator[RuleFind
 @rule("warning")
 def partition_name_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Unless admin partitions are enabled, the cluster is in the default partition."""
-    customized = _filter_customized(values, "global.adminPartitions.name")
+    customized = _list_customized_paths(values, "global.adminPartitions.name")
     if customized and not facts.partitions:
         enabled_path = "global.adminPartitions.enabled"
         enable_hint = enable(enabled_path, "global.enableConsulNamespaces").with_suffix(" (Consul Enterprise)")
@@ -161,7 +165,7 @@ def destination_namespace_unused(values: Values, facts: Facts) -> Iterator[RuleF
     """With namespace mirroring, each service registers in the Consul namespace named after its Kubernetes namespace."""
     for section in filter(facts.is_enabled, ("connectInject", "syncCatalog")):
         path, mirrored = (f"{section}.consulNamespaces.{key}" for key in ("consulDestinationNamespace", "mirroringK8S"))
-        if _filter_customized(values, path) and facts.namespaces and get_value(values, mirrored):
+        if _list_customized_paths(values, path) and facts.namespaces and get_value(values, mirrored):
             hint = set_to(mirrored, False) | remove(path)
             yield RuleFinding(f"{path} has no effect because namespace mirroring is enabled", (path, mirrored), hint)
 
@@ -220,7 +224,7 @@ def request_limits_without_rates(values: Values, facts: Facts) -> Iterator[RuleF
 def request_rates_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The servers ignore the read and write rates while the request limit mode is `disabled`."""
     section = "server.limits.requestLimits"
-    customized = _filter_customized(values, f"{section}.readRate", f"{section}.writeRate")
+    customized = _list_customized_paths(values, f"{section}.readRate", f"{section}.writeRate")
     if facts.server and customized and get_value(values, f"{section}.mode") == "disabled":
         advice = f"set {section}.mode to permissive, which only logs violations, and later to enforce"
         hint = set_to_user_choice(f"{section}.mode", "permissive").with_text(advice) | remove(*customized)
@@ -272,7 +276,7 @@ def dns_token_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """With managed ACLs, the DNS proxy logs in to get its own token and ignores `dns.proxy.aclToken`."""
     path = "dns.proxy.aclToken"
     if facts.dns_proxy and facts.acls and get_value(values, f"{path}.secretName"):
-        message = "the DNS proxy ignores this token: with managed ACLs, it logs in to get a token"
+        message = "dns.proxy.aclToken has no effect: with managed ACLs, the DNS proxy logs in to get a token"
         yield RuleFinding(message, (f"{path}.secretName", "global.acls.manageSystemACLs"), remove(path))
 
 
@@ -295,7 +299,7 @@ def wan_address_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
         message = f"the static WAN address has no effect because the source is {source}"
         hint = set_to(f"{section}.source", "Static") | remove(f"{section}.static")
         yield RuleFinding(message, (f"{section}.static", f"{section}.source"), hint)
-    if facts.mesh_gateway and source == "Service" and _filter_customized(values, f"{section}.port"):
+    if facts.mesh_gateway and source == "Service" and _list_customized_paths(values, f"{section}.port"):
         yield RuleFinding(
             "the WAN port has no effect: the mesh gateway advertises its Service port",
             (f"{section}.port", f"{section}.source"),
@@ -366,10 +370,12 @@ def parts_of_servers_unused(values: Values, facts: Facts) -> Iterator[RuleFindin
 @rule("warning")
 def additional_names_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Additional SANs apply only to the generated server certificate, not to a custom certificate."""
-    customized = _filter_customized(values, "global.tls.serverAdditionalDNSSANs", "global.tls.serverAdditionalIPSANs")
+    customized = _list_customized_paths(
+        values, "global.tls.serverAdditionalDNSSANs", "global.tls.serverAdditionalIPSANs"
+    )
     certificate_path = "server.serverCert.secretName"
     if facts.server and facts.tls and not facts.vault and get_value(values, certificate_path) and customized:
-        hint = remove(*customized).with_text("remove them, and add the SANs to your own certificate")
+        hint = remove(*customized).with_text("remove the SANs and add them to your own certificate")
         yield RuleFinding(
             "additional SANs have no effect on a custom server certificate", (*customized, certificate_path), hint
         )

@@ -58,6 +58,7 @@ def load_full_schema() -> dict[str, Any]:
 
 
 def _strip_editor_schemas(node: dict[str, Any]) -> dict[str, Any]:
+    """Replace the editor-only subschemas of a node with their standard keywords, in place."""
     for keyword in ("allOf", "anyOf"):
         subschemas = node.get(keyword)
         if isinstance(subschemas, list) and EDITOR_ONLY_KEYWORD in subschemas[-1]:
@@ -109,7 +110,7 @@ def list_paths_referencing(definition: str) -> tuple[str, ...]:
 
 def fill_removed_defaults(effective: Mapping[str, Any]) -> dict[str, Any]:
     """Return the effective values with each removed default restored as None, so that templates can read the key."""
-    return _fill_missing(effective, load_defaults(), include_removed=True)
+    return _fill_missing_keys(effective, load_defaults(), include_removed=True)
 
 
 def normalize_values(effective: Mapping[str, Any]) -> dict[str, Any]:
@@ -117,10 +118,10 @@ def normalize_values(effective: Mapping[str, Any]) -> dict[str, Any]:
 
     Templates treat such a key the same whether it is missing or null.
     """
-    return _fill_missing(effective, load_defaults(), include_removed=False)
+    return _fill_missing_keys(effective, load_defaults(), include_removed=False)
 
 
-def _fill_missing(
+def _fill_missing_keys(
     values: Mapping[str, Any], default_values: Mapping[str, Any], *, include_removed: bool
 ) -> dict[str, Any]:
     """Order values like their defaults, adding None for missing keys that default to None.
@@ -140,7 +141,9 @@ def _fill_missing(
         # a default section is already complete, but `normalize_values` copies it because its callers may mutate it
         is_complete = include_removed and value is default
         filled[key] = (
-            _fill_missing(value, default, include_removed=include_removed) if is_section and not is_complete else value
+            _fill_missing_keys(value, default, include_removed=include_removed)
+            if is_section and not is_complete
+            else value
         )
     return {**filled, **{key: value for key, value in values.items() if key not in filled}}
 

@@ -68,7 +68,7 @@ def resolve_pin(text: str) -> ChartPin:
     """Resolve an exact version or a range. As in Helm, a range selects the highest match, and "" matches all."""
     text, versions = text.strip() or "*", chart_versions.list_versions()
     if exact := _EXACT_VERSION.fullmatch(text):
-        return _resolve_exact(exact[1], exact[2] or "")
+        return _resolve_exact_version(exact[1], exact[2] or "")
     if not version_ranges.is_range(text):
         return ChartPin(text, "unknown", versions[-1], versions)
     if matches := version_ranges.filter_versions(text, versions):
@@ -79,7 +79,8 @@ def resolve_pin(text: str) -> ChartPin:
     return ChartPin(text, "unknown", versions[-1], versions)
 
 
-def _resolve_exact(release: str, prerelease: str) -> ChartPin:
+def _resolve_exact_version(release: str, prerelease: str) -> ChartPin:
+    """Resolve an exact chart version, falling back to the nearest recorded version."""
     text, versions, number = release + prerelease, chart_versions.list_versions(), parse_version_number(release)
     if text in versions:
         return ChartPin(text, "exact", text, (text,))

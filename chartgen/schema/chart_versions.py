@@ -65,17 +65,17 @@ def get_consul_version(version: str) -> str:
 
 def has_key(path: KeyPath, version: str) -> bool:
     """Return whether the values.yaml of a chart version has a key. Keys inside lists are not recorded."""
-    return version in _load_history(path)
+    return version in _load_key_history(path)
 
 
 def list_versions_with_key(path: KeyPath) -> list[str]:
     """Return the chart versions that have a key, lowest first. There may be gaps, because keys get backported."""
-    return [*_load_history(path)]
+    return [*_load_key_history(path)]
 
 
 def reads_key(path: KeyPath, version: str) -> bool:
     """Return whether a chart version reads a key, even if its values.yaml does not list it."""
-    return has_key(path, version) or version in _load_history(path, "undocumented")
+    return has_key(path, version) or version in _load_key_history(path, "undocumented")
 
 
 def list_versions_reading_key(path: KeyPath) -> list[str]:
@@ -90,7 +90,7 @@ def list_keys(section: KeyPath) -> list[str]:
 
 def requires_string(path: KeyPath, version: str) -> bool:
     """Return whether the templates of a chart version fail if a key holds a map or a list."""
-    return version in _load_history(path, "strings")
+    return version in _load_key_history(path, "strings")
 
 
 def is_chartgen_only(path: KeyPath) -> bool:
@@ -100,7 +100,7 @@ def is_chartgen_only(path: KeyPath) -> bool:
 
 def get_default(path: KeyPath, version: str) -> Any:
     """Return the default of a key or a whole section in a chart version, or None if that version lacks the key."""
-    default = _load_history(path).get(version)
+    default = _load_key_history(path).get(version)
     if path and default != {}:
         return default
     children = ((*path, key) for key in list_keys(path))
@@ -121,7 +121,9 @@ def list_affected_versions(path: KeyPath, value: Any, key: KeyPath, since: str |
     return [
         version
         for version in versions
-        if not all(tree.is_identical(leaf, _load_history(leaf_path).get(version)) for leaf_path, leaf in leaves.items())
+        if not all(
+            tree.is_identical(leaf, _load_key_history(leaf_path).get(version)) for leaf_path, leaf in leaves.items()
+        )
     ]
 
 
@@ -146,7 +148,7 @@ def resolve_value(key: KeyPath, effective: Mapping[str, Any]) -> Any:
 
 
 @cache
-def _load_history(path: KeyPath, table: str = "defaults") -> Mapping[str, Any]:
+def _load_key_history(path: KeyPath, table: str = "defaults") -> Mapping[str, Any]:
     """Return a key's entry in `table`, by chart version. In the defaults table, a map is recorded as `{}`."""
     versions = list_versions()
     # a key with a dot is not the nested key of the same spelling

@@ -308,6 +308,7 @@ _RESOURCE_KEYS = frozenset(("extraContainers", "gateways", "initContainer", "pod
 
 
 def _collect_resources(node: Any, path: KeyPath) -> _ResourceEntries:
+    """Return (path, map) for each `resources` map nested in `node`."""
     resources: list[tuple[KeyPath, Mapping[str, Any]]] = []
     entries: Iterable[tuple[Any, Any]]
     if isinstance(node, Section):

@@ -159,6 +159,7 @@ def expand_snippets(node: Node) -> list[Any]:
 
 
 def _fill_snippet(body: Any) -> Any:
+    """Return a snippet body with each tab stop, such as `${1:default}`, replaced by its default."""
     if isinstance(body, dict):
         return {_fill_snippet(key): _fill_snippet(item) for key, item in body.items()}
     if isinstance(body, list):

@@ -69,19 +69,19 @@ def load_removed_values() -> dict[KeyPath, RemovedValue]:
 
 
 def find_removal(path: KeyPath) -> RemovedValue | None:
-    """Return the nearest removal entry at or above a path, or None."""
-    return next(iter(_find_entries_above(path)), None)
+    """Return the `_removed.yaml` entry for `path` or its nearest ancestor, or None if the key was not removed."""
+    return next(iter(_find_enclosing_removals(path)), None)
 
 
-def _find_entries_above(path: KeyPath) -> list[RemovedValue]:
-    """Return the removal entries at or above a path, nearest first."""
+def _find_enclosing_removals(path: KeyPath) -> list[RemovedValue]:
+    """Return the `_removed.yaml` entries for `path` and its ancestors, nearest first."""
     return [
         load_removed_values()[ancestor] for ancestor in tree.iter_ancestors(path) if ancestor in load_removed_values()
     ]
 
 
 def _get_removal_entry(path: KeyPath) -> RemovedValue:
-    return _find_entries_above(path)[0]
+    return _find_enclosing_removals(path)[0]
 
 
 def report_removed_value(path: KeyPath, effective: Mapping[str, Any], user: Mapping[str, Any] | None = None) -> Finding:
@@ -92,7 +92,10 @@ def report_removed_value(path: KeyPath, effective: Mapping[str, Any], user: Mapp
     """
     leaves = tree.collect_leaves(tree.get_value(effective, path), path)
     required_paths = {
-        removal.needs for leaf in leaves for removal in _find_entries_above(leaf) if removal.needs and user is not None
+        removal.needs
+        for leaf in leaves
+        for removal in _find_enclosing_removals(leaf)
+        if removal.needs and user is not None
     }
     disabled_by_default = [
         enabled_path
@@ -103,7 +106,7 @@ def report_removed_value(path: KeyPath, effective: Mapping[str, Any], user: Mapp
         effective = tree.replace_value(effective, enabled_path, True)
     part_findings = [
         _build_part_finding(part, part_leaves, effective, user)
-        for part, part_leaves in _split_by_entry(path, leaves, effective)
+        for part, part_leaves in _split_by_removal_entry(path, leaves, effective)
     ]
     combined = part_findings[0]
     if len(part_findings) > 1:
@@ -116,7 +119,7 @@ def report_removed_value(path: KeyPath, effective: Mapping[str, Any], user: Mapp
     return combined
 
 
-def _split_by_entry(
+def _split_by_removal_entry(
     path: KeyPath, leaves: Mapping[KeyPath, Any], effective: Mapping[str, Any]
 ) -> Iterator[tuple[KeyPath, Mapping[KeyPath, Any]]]:
     """Split a removed value into groups that are reported separately; yield (path, leaves) for each group.
@@ -159,6 +162,7 @@ def collect_prerequisite_defaults() -> dict[str, Any]:
 
 
 def _report_removal(path: KeyPath, is_unused: bool, **details: Any) -> Finding:
+    """Return a `removed-value` finding, which is only a warning if `is_unused` is true."""
     removal = _get_removal_entry(path)
     message = f"{format_path(path)} was removed after chart {removal.last}: {removal.why}"
     weight: Weight = "unwise" if is_unused else "harmful"
@@ -168,7 +172,7 @@ def _report_removal(path: KeyPath, is_unused: bool, **details: Any) -> Finding:
 def _build_part_finding(
     path: KeyPath, leaves: Mapping[KeyPath, Any], effective: Mapping[str, Any], user: Mapping[str, Any] | None
 ) -> Finding:
-    """Build the finding for one group of leaves from `_split_by_entry`."""
+    """Build the finding, with hint and fix, for removed values that share one entry in `_removed.yaml`."""
     removal = _get_removal_entry(path)
     target = (*removal.to, *path[len(removal.path) :]) if removal.to else ()
     replacements = _find_replacements(removal, next(iter(leaves.values())), effective) if path == removal.path else ()
@@ -223,7 +227,9 @@ def _is_fix_unambiguous(
     """Return whether the removed value had an effect and no other removed value conflicts with its replacement."""
     # the key that enables the section may be in another file
     enabled_paths = [
-        (*ancestor.path, ancestor.enabled_key) for ancestor in _find_entries_above(removal.path) if ancestor.enabled_key
+        (*ancestor.path, ancestor.enabled_key)
+        for ancestor in _find_enclosing_removals(removal.path)
+        if ancestor.enabled_key
     ]
     if _is_unless_condition_met(removal.path, effective) or not all(
         tree.has_path(effective, enabled_path) for enabled_path in enabled_paths
@@ -261,6 +267,7 @@ def _has_only_defaults(leaves: Mapping[KeyPath, Any], effective: Mapping[str, An
 
 
 def _is_unless_condition_met(path: KeyPath, effective: Mapping[str, Any]) -> bool:
+    """Return whether any boolean in the removal entry's `unless` map has the listed state."""
     return any(
         _is_enabled(effective, enabled_path) == state for enabled_path, state in _get_removal_entry(path).unless.items()
     )
@@ -269,7 +276,7 @@ def _is_unless_condition_met(path: KeyPath, effective: Mapping[str, Any]) -> boo
 def _is_value_unused(path: KeyPath, value: Any, effective: Mapping[str, Any]) -> bool:
     """Return whether the value was a default, matches its replacement, or belongs to a disabled component."""
     removal = _get_removal_entry(path)
-    if any(_is_section_disabled(ancestor, effective) for ancestor in _find_entries_above(path)):
+    if any(_is_section_disabled(ancestor, effective) for ancestor in _find_enclosing_removals(path)):
         return True
     return not _is_unless_condition_met(path, effective) and (
         value in _EMPTY_VALUES
@@ -319,7 +326,7 @@ def _is_enabled(effective: Mapping[str, Any], path: KeyPath) -> bool:
 def find_conversions(user: Mapping[str, Any], effective: Mapping[str, Any]) -> Iterator[Finding]:
     """Yield the finding for each removed key in the values, with the fix that converts it for the current chart."""
     for path in load_removed_values():
-        if len(_find_entries_above(path)) == 1 and tree.has_path(user, path):
+        if len(_find_enclosing_removals(path)) == 1 and tree.has_path(user, path):
             yield report_removed_value(path, effective, user)
 
 
@@ -331,7 +338,7 @@ def is_in_chart_version(path: KeyPath, version: str) -> bool:
 def is_affected_by_other_files(path: KeyPath, set_elsewhere: Collection[KeyPath]) -> bool:
     """Return whether `set_elsewhere` contains the removed key or a boolean that enables the key."""
     enabled_paths = {removal.needs for removal in load_removed_values().values() if paths_overlap(removal.path, path)}
-    enabled_paths |= {(*removal.path, removal.enabled_key) for removal in _find_entries_above(path)}
+    enabled_paths |= {(*removal.path, removal.enabled_key) for removal in _find_enclosing_removals(path)}
     return any(paths_overlap(other, path) or other in enabled_paths for other in set_elsewhere)
 
 
@@ -343,7 +350,7 @@ def restrict_fix(finding: Finding, effective: Mapping[str, Any], since: str | No
     """
     if finding.parts:
         return replace(finding, parts=tuple(restrict_fix(part, effective, since) for part in finding.parts))
-    if needed := [*_find_needed_entries(finding.path, effective, since)]:
+    if needed := [*_find_removals_still_in_use(finding.path, effective, since)]:
         last = max((removal.last for removal in needed), key=consul_versions.parse_version_number)
         text = f"keep it for chart {last} or earlier; for later charts, {finding.hint}"
         return replace(finding, fix=None, hint=Hint(text, _get_alternatives(finding)))
@@ -354,10 +361,12 @@ def _get_alternatives(finding: Finding) -> tuple[tuple[Edit, ...], ...]:
     return finding.hint.alternatives if isinstance(finding.hint, Hint) else ()
 
 
-def _find_needed_entries(path: KeyPath, effective: Mapping[str, Any], since: str | None) -> Iterator[RemovedValue]:
+def _find_removals_still_in_use(
+    path: KeyPath, effective: Mapping[str, Any], since: str | None
+) -> Iterator[RemovedValue]:
     """Yield the removal entries for the values at or below `path` that still affect an older chart version."""
     for leaf, value in tree.collect_leaves(tree.get_value(effective, path), path).items():
-        is_unused = any(_is_section_disabled(ancestor, effective) for ancestor in _find_entries_above(leaf))
+        is_unused = any(_is_section_disabled(ancestor, effective) for ancestor in _find_enclosing_removals(leaf))
         if not is_unused and chart_versions.list_affected_versions(leaf, value, _get_removal_entry(leaf).path, since):
             yield _get_removal_entry(leaf)
 
@@ -403,7 +412,7 @@ def summarize_removed_values(findings: Sequence[Finding], sources: Sequence[Sour
     about_removed = [_add_line_count(finding, sources) for finding in findings if is_removed_value_finding(finding)]
     if len(about_removed) <= _MAX_SEPARATE:
         return [*others, *about_removed]
-    effects = [*map(_classify_effect, about_removed)]
+    effects = [*map(_classify_removal_effect, about_removed)]
     if "conditional" in effects:
         # one command removes both kinds
         effects = ["conditional" if effect == "none" else effect for effect in effects]
@@ -411,17 +420,19 @@ def summarize_removed_values(findings: Sequence[Finding], sources: Sequence[Sour
         group = [
             finding for finding, finding_effect in zip(about_removed, effects, strict=True) if finding_effect == effect
         ]
-        others += [_build_summary(effect, group, sources)] if len(group) > 1 else group
+        others += [_build_removal_summary(effect, group, sources)] if len(group) > 1 else group
     return others
 
 
-def _classify_effect(finding: Finding) -> RemovalEffect:
+def _classify_removal_effect(finding: Finding) -> RemovalEffect:
+    """Return whether the removed value in a finding had no effect, a conditional effect or a definite effect."""
     if finding.weight != "unwise":
         return "some"
     return "none" if all(part.fix for part in flatten_findings([finding])) else "conditional"
 
 
-def _build_summary(effect: RemovalEffect, group: Sequence[Finding], sources: Sequence[Source]) -> Finding:
+def _build_removal_summary(effect: RemovalEffect, group: Sequence[Finding], sources: Sequence[Source]) -> Finding:
+    """Merge findings about removed values into one finding that counts the keys and suggests a command."""
     lines = {line for finding in group for line in values.find_source_lines(finding.path, sources)}
     purpose, command = _SUMMARY_COMMANDS[effect]
     files = [span.source for finding in group for span in finding.spans]

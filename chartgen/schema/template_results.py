@@ -66,7 +66,7 @@ def try_expand(text: str, data: HelmContext) -> Expansion | None:
 
 
 def try_render(text: str, data: HelmContext) -> str | None:
-    """Return the text of `try_expand`, which may be YAML equivalent to Helm's output; None if it cannot render."""
+    """Return the rendered string, or None if only Helm can render it. Embedded YAML may differ in formatting."""
     expansion = try_expand(text, data)
     return expansion.text if expansion is not None else None
 

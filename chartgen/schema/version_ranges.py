@@ -38,6 +38,7 @@ def _split_alternatives(text: str) -> list[list[str]]:
 
 
 def _satisfies_comparison(version: tuple[int, ...], comparison: str) -> bool:
+    """Return whether a version satisfies one comparison, such as `>=1.2` or `~1.6.x`."""
     operator, operand = _COMPARISON.findall(comparison)[0]
     numbers, _, prerelease = operand.removeprefix("v").partition("+")[0].partition("-")
     # a wildcard is the same as omitting that part and the following ones

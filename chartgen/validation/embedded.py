@@ -74,7 +74,7 @@ def _parse_embedded_document(
         return None
     document, origin = rendered
     owner = _find_defining_source(path, sources)
-    locate_offset = _make_locator(path, original, owner)
+    locate_offset = _make_offset_locator(path, original, owner)
     # an error at the end of the string may be on the line after the last one
     line_starts = [*_find_line_starts(document), len(document)]
 
@@ -169,7 +169,7 @@ def locate_string_offset(path: KeyPath, offset: int, sources: Sequence[Source]) 
     """Return the location of an offset in the string at `path`, or () if no source has the string."""
     owner = _find_defining_source(path, sources)
     text = tree.get_value(owner.data, path) if owner else None
-    return (_make_locator(path, text, owner)(offset),) if isinstance(text, str) else ()
+    return (_make_offset_locator(path, text, owner)(offset),) if isinstance(text, str) else ()
 
 
 def _iter_embedded_strings(user: Mapping[str, Any]) -> Iterator[tuple[KeyPath, str, str]]:
@@ -237,7 +237,7 @@ def _find_defining_source(path: KeyPath, sources: Sequence[Source]) -> Source | 
     return next((candidate for candidate in reversed(sources) if path in candidate.spans), None)
 
 
-def _make_locator(path: KeyPath, text: str, owner: Source | None) -> OffsetLocator:
+def _make_offset_locator(path: KeyPath, text: str, owner: Source | None) -> OffsetLocator:
     """Return a function that maps string offsets to file locations, falling back to the whole value's location."""
     if owner is None:
         return lambda offset: Span("<values>", 0, 0)
@@ -249,7 +249,7 @@ def _make_locator(path: KeyPath, text: str, owner: Source | None) -> OffsetLocat
     first = prefix.end() if prefix else value_span.column - 1
     if value_span.text[first : first + 1] == "|":
         return _make_block_locator(text, value_span, owner, full_span)
-    columns = _map_columns(text, value_span.text, first)
+    columns = _map_characters_to_columns(text, value_span.text, first)
     return lambda offset: (
         _find_token_span(owner.name, value_span.line, value_span.text, columns[offset]) if columns else full_span
     )
@@ -282,7 +282,7 @@ def _find_token_span(source: str, number: int, line: str, column: int) -> Span:
 _ESCAPE_LENGTHS = {"x": 4, "u": 6, "U": 10}
 
 
-def _map_columns(text: str, line: str, position: int) -> list[int] | None:
+def _map_characters_to_columns(text: str, line: str, position: int) -> list[int] | None:
     """Return the column of each character of a scalar, then the end column; None for a multiline scalar."""
     quote = line[position : position + 1]
     if quote in ('"', "'"):

@@ -24,13 +24,13 @@ def check_install_time_keys(names: Iterable[str]) -> Iterator[Finding]:
         if path in list_value_paths():
             continue
         is_section = tree.has_path(schema.load_sections(), path)
-        hint = _suggest_values(path) if is_section else _suggest_spelling(name)
+        hint = _suggest_section_keys(path) if is_section else _suggest_spelling(name)
         message = f"{name} is a section, not a value" if is_section else f"unknown key {name}"
         spans, expected = (Span("--late", 0, 0),), "a key such as server.replicas"
         yield Finding("unknown-key", message, spans=spans, found=name, expected=expected, hint=hint)
 
 
-def _suggest_values(section: KeyPath) -> str:
+def _suggest_section_keys(section: KeyPath) -> str:
     """Return a hint that lists a section's install-time values."""
     paths = sorted((path for path in list_value_paths() if path[: len(section)] == section), key=len)
     names = [name for name in map(format_path, paths) if can_be_install_time(name)]
@@ -40,6 +40,7 @@ def _suggest_values(section: KeyPath) -> str:
 
 
 def _suggest_spelling(name: str) -> str:
+    """Return a hint that names the key most similar to `name`, or "" if no key is similar."""
     suggestion = suggest.find_closest(name, [*map(format_path, list_value_paths())])
     if suggestion and not can_be_install_time(suggestion):
         return f"the closest key is {suggestion}, which must be set at build time"

@@ -36,6 +36,7 @@ def explain_schema_errors(
 
 
 def _explain_error(error: Any, report_unknown_key: UnknownKeyReporter, sources: Sequence[Source]) -> Iterator[Finding]:
+    """Yield the findings for one jsonschema error, depending on the keyword that failed."""
     path = tuple(error.absolute_path)
     if error.validator == "additionalProperties":
         yield from _report_unknown_keys(error, path, report_unknown_key)
@@ -58,6 +59,7 @@ def _report_unknown_keys(error: Any, path: KeyPath, report_unknown_key: UnknownK
 
 
 def _report_missing_keys(error: Any, path: KeyPath) -> Iterator[Finding]:
+    """Yield a finding for each missing required key, unless the map has a misspelling of that key."""
     properties = error.schema.get("properties", {})
     unknown_keys = [key for key in error.instance if key not in properties]
     for key in error.validator_value:
@@ -165,6 +167,7 @@ def _report_invalid_value(error: Any, path: KeyPath, sources: Sequence[Source]) 
 
 
 def _report_non_list(path: KeyPath, value: Any, node: Mapping[str, Any]) -> Finding:
+    """Return the finding for a scalar or quoted list where the schema expects a list."""
     name, found, items = format_path(path), format_with_type(value), value_hints.parse_quoted_list(value)
     if items is None:
         hint = value_hints.diagnose_misread_value(path, value, node) or value_hints.suggest_values(

@@ -80,8 +80,8 @@ def explain_unknown_key(
     """
     key = _UnknownKey(path, value, properties, user or {})
     parent, base = key.parent, key.agent_config_path
-    candidate = _find_candidate(key)
-    fix = _build_fix(key, candidate) if candidate is not None else None
+    candidate = _find_intended_key(key)
+    fix = _build_rename_or_move_fix(key, candidate) if candidate is not None else None
     if candidate is None:
         hint = _build_fallback_hint(key)
     elif not _is_already_set(key.user, candidate.path, candidate.value):
@@ -102,7 +102,7 @@ def explain_unknown_key(
         candidate = None
     if candidate is not None and (section := schema.find_unsupported_section(candidate.path)):
         hint, fix, candidate = remove(path).with_text(f"remove it: chartgen does not support {section} yet"), None, None
-    if alternative := _suggest_alternative(key):
+    if alternative := _suggest_substitute_keys(key):
         hint, fix, candidate = alternative, None, None
     message = f"unknown key {format_path(path)}"
     expected = f"a key under {format_path(parent)}" if parent else "a top-level key"
@@ -115,7 +115,7 @@ def explain_unknown_key(
     return Finding("unknown-key", message, path=path, found=found, expected=expected, hint=hint, fix=fix, meant=meant)
 
 
-def _build_fix(key: _UnknownKey, candidate: _KeyCandidate) -> Fix | None:
+def _build_rename_or_move_fix(key: _UnknownKey, candidate: _KeyCandidate) -> Fix | None:
     """Return a fix that renames or moves the key, if the match is certain and the value is valid there."""
     if (
         not candidate.is_certain
@@ -170,7 +170,7 @@ def _changes_immutable_value(path: KeyPath, value: Any) -> bool:
     )
 
 
-def _suggest_alternative(key: _UnknownKey) -> Hint | None:
+def _suggest_substitute_keys(key: _UnknownKey) -> Hint | None:
     """Return a hint for a commonly expected key that the chart lacks, from `schema/_words.yaml`."""
     for path, value in reversed(_unwrap_single_keys(key.path, key.value)):
         if format_path(path) in bundle.load_table("words")["paths"]:
@@ -194,6 +194,7 @@ def _suggest_alternative(key: _UnknownKey) -> Hint | None:
 
 
 def _build_fallback_hint(key: _UnknownKey) -> Hint:
+    """Build the hint for an unknown key without a likely match, usually a list of the available keys."""
     name, parent = key.name, key.parent
     hint = "" if key.agent_config_path else _suggest_image_string(key) or _describe_removed_key(name)
     if not hint and not parent and name[:1] in ("_", "."):
@@ -260,7 +261,7 @@ def _extend_candidate_path(candidate: _KeyCandidate) -> KeyPath:
 # ---------------------------------------------------------------- finding the intended key
 
 
-def _find_candidate(key: _UnknownKey) -> _KeyCandidate | None:
+def _find_intended_key(key: _UnknownKey) -> _KeyCandidate | None:
     """Return the key that was probably intended, or None if that is unclear.
 
     Each `_match_*` function below detects one kind of mistake and has the same return type.
@@ -277,7 +278,7 @@ def _find_candidate(key: _UnknownKey) -> _KeyCandidate | None:
         or _match_other_section(key)
         or _match_section_by_keys(key)
     )
-    return candidate or misspelled or _match_passthrough_option(key) or _match_words(key)
+    return candidate or misspelled or _match_passthrough_option(key) or _match_sibling_by_words(key)
 
 
 def _match_dotted_key(key: _UnknownKey) -> _KeyCandidate | None:
@@ -353,7 +354,7 @@ def _match_section_by_keys(key: _UnknownKey) -> _KeyCandidate | None:
     return candidates[0] if len(candidates) == 1 else None
 
 
-def _match_words(key: _UnknownKey) -> _KeyCandidate | None:
+def _match_sibling_by_words(key: _UnknownKey) -> _KeyCandidate | None:
     """Match the only sibling key whose name contains every word of the unknown key."""
     words = _split_words(key.name)
     names = [
@@ -374,7 +375,7 @@ def _split_words(name: str) -> set[str]:
 
 
 def _match_passthrough_option(key: _UnknownKey) -> _KeyCandidate | None:
-    """Match an agent option in the section's `extraConfig`, or a Service field in its `additionalSpec`."""
+    """Return a candidate under `extraConfig` or `additionalSpec` if the unknown key belongs there."""
     for parent_key in ("extraConfig", "additionalSpec"):
         node = nodes.resolve_refs(key.siblings.get(parent_key, {})).get("properties", {}).get(key.name)
         if node is not None and nodes.rate_match(node, key.value) == MatchQuality.FULL:

@@ -69,6 +69,7 @@ def find_schema_errors(
 
 @consul_versions.cache_per_version
 def _build_validator() -> Any:
+    """Build a jsonschema validator for the values that matches patterns as `fast_validator` does."""
     import jsonschema
 
     def check_pattern(_: Any, regex: str, instance: Any, __: Any) -> Iterator[Any]:
@@ -118,6 +119,8 @@ def _check_sections(
 def _explain_errors(
     errors: Sequence[Any], effective: Mapping[str, Any], user: Mapping[str, Any], sources: Sequence[Source]
 ) -> Iterator[Finding]:
+    """Yield findings for jsonschema errors, recognizing removed keys and keys of other Consul versions."""
+
     def report_unknown_key(path: KeyPath, known: Mapping[str, Any], value: Any) -> Finding:
         return unknown_keys.explain_unknown_key(path, known, value, user)
 

@@ -150,6 +150,7 @@ def _build_section(
     reads: ReadTracker,
     invalid_paths: frozenset[KeyPath],
 ) -> Section:
+    """Wrap the map at `path` and its subsections in `Section` objects, marking invalid values."""
     items: dict[str, Any] = dict(values)
     for key, item in items.items() if invalid_paths else [(key, items[key]) for key in sections if key in items]:
         item_path = (*path, key)

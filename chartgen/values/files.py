@@ -113,19 +113,20 @@ def make_portable_names(paths: Iterable[str]) -> tuple[str, ...]:
 
 
 def _read_content(path: str) -> bytes:
+    """Read a file or pipe, reusing the cached content of a pipe that was already read."""
     if not path:
         # Path("") would be the current directory
         raise FileNotFoundError
     is_stdin = path in _STDIN
     if _pipes is None or (not is_stdin and Path(path).is_file()):
-        return _read_limited(path)
+        return _read_up_to_limit(path)
     pipe = "-" if is_stdin else str(Path(path).resolve())
     if pipe not in _pipes:
-        _pipes[pipe] = _read_limited(path)
+        _pipes[pipe] = _read_up_to_limit(path)
     return _pipes[pipe]
 
 
-def _read_limited(path: str) -> bytes:
+def _read_up_to_limit(path: str) -> bytes:
     """Read up to one byte more than `MAX_BYTES`, so that `read_input` can detect an oversized file."""
     if path in _STDIN:
         # sys.stdin is None if the shell closed it
@@ -137,6 +138,7 @@ def _read_limited(path: str) -> bytes:
 
 
 def _suggest_missing_file_fix(path: str) -> str:
+    """Return a hint that names the likely reason why `path` does not exist, such as a typo or a URL."""
     if re.match(r"[a-z][a-z0-9+.-]*://", path):
         return f"URLs are not supported; download the file first with `curl -fsSLO {shlex.quote(path)}`"
     if any(char in path for char in "*?[{"):

@@ -66,6 +66,7 @@ class ValuesArguments(NamedTuple):
         return loaded
 
     def _read_file(self, index: int) -> Source:
+        """Load the values file at `index`, adding a warning if the file is an empty pipe."""
         path = self.files[index]
         if path == "-" and path in self.files[:index]:
             reject("stdin-twice", "standard input can be read only once", "<stdin>")

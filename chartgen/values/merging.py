@@ -35,6 +35,7 @@ def _merge_maps(merger: Merger, path: list[str], base: _Map, override: _Map) -> 
 
 
 def _merge_over_defaults(merger: Merger, path: list[str], defaults: _Map, user: _Map) -> _Map:
+    """Merge the user's map over a map of defaults. A null removes the default."""
     merged = dict(defaults)
     for key in sorted(user, key=str):
         if key not in defaults:

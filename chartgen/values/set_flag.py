@@ -88,6 +88,7 @@ class _FlagParser:
         self.warnings: list[Finding] = []
 
     def make_span(self, start: int, end: int) -> Span:
+        """Return the location of the flag text between two offsets."""
         before = self.text[:start]
         begin = before.rfind("\n") + 1
         line = self.text[begin:].partition("\n")[0]

@@ -94,6 +94,7 @@ def read_partial_source(text: str, name: str) -> tuple[Source | None, tuple[Find
 
 
 def _build_source(reader: YamlReader, data: Any, *, any_shape: bool = False) -> Source:
+    """Wrap parsed YAML in a `Source`. Raise `Rejected` if the data is not a map, unless `any_shape` is true."""
     text = reader.text
     if data is None and not any_shape:
         data = {}
@@ -144,6 +145,7 @@ def _normalize_value(value: Any, name: str, path: KeyPath, warnings: list[Findin
 
 
 def _normalize_number(value: int | float, name: str, path: KeyPath, warnings: list[Finding]) -> int | float:
+    """Round a number to a 64-bit float, warning if digits are lost. Raise `Rejected` for infinity and NaN."""
     try:
         number = helm_scalar.round_to_float64(value)
     except (OverflowError, ValueError):
@@ -156,6 +158,7 @@ def _normalize_number(value: int | float, name: str, path: KeyPath, warnings: li
 
 
 def _normalize_key(key: Any, name: str, path: KeyPath) -> str:
+    """Convert a map key to a string as Helm does. Raise `Rejected` if Helm would reject or alter the key."""
     if isinstance(key, str):
         reject_invalid_characters(key, Span(name, 0, 0))
         return str(key)

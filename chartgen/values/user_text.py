@@ -8,10 +8,10 @@ def replace_nonprintable(text: str) -> str:
     """Replace each nonprintable character with a space or U+FFFD."""
     if text.isprintable():
         return text
-    return "".join(char if char.isprintable() else _get_replacement(char) for char in text)
+    return "".join(char if char.isprintable() else _get_replacement_character(char) for char in text)
 
 
-def _get_replacement(char: str) -> str:
+def _get_replacement_character(char: str) -> str:
     return " " if char in "\t\u00a0\u3000" else "\ufffd"
 
 

@@ -42,6 +42,7 @@ def is_stream(path: str | os.PathLike[str]) -> bool:
 
 
 def _replace_by_rename(target: Path, content: bytes, status: os.stat_result | None) -> None:
+    """Replace `target` atomically through a temporary file, keeping the owner and mode in `status`."""
     temporary = target.with_name(f".chartgen-{os.urandom(8).hex()}.tmp")
     try:
         with temporary.open("xb") as file:

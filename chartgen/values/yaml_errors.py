@@ -48,6 +48,7 @@ def diagnose_syntax_error(text: YamlText, error: Any) -> list[Finding]:
 
 
 def _suggest_syntax_fix(problem: str, span: Span) -> str:
+    """Return a hint for the YAML syntax error at `span`, or "" if the cause is not recognized."""
     rest = span.text[span.column - 1 :]
     indentation = span.text[: len(span.text) - len(span.text.lstrip())]
     if rest.startswith("\t") or indentation.endswith("\t"):
@@ -147,7 +148,7 @@ def detect_placeholder_comment(span: Span) -> Finding | None:
         return None
     message = f"YAML reads {match[1]} as a comment, so this key has no value"
     spans = (span._replace(column=match.start(1) + 1, end_column=match.end(1) + 1),)
-    hint = "another tool must substitute it first; pass its output instead"
+    hint = f"another tool must substitute {match[1]} first; pass its output instead"
     return Finding("unrendered-template", message, "unwise", spans=spans, hint=hint)
 
 

@@ -106,6 +106,7 @@ class YamlReader:
         return self._root
 
     def _read_events(self, next_event: Callable[[], Any]) -> None:
+        """Process parser events until the input ends, reporting a second nonempty document as an error."""
         documents = 0
         while not isinstance(event := next_event(), yaml.StreamEndEvent):
             if isinstance(event, yaml.ScalarEvent):
@@ -133,7 +134,8 @@ class YamlReader:
     # Collections
 
     def _begin_collection(self, event: Any, *, is_map: bool) -> None:
-        self._check_depth(1, event)
+        """Start a map or list. Raise `Rejected` if the collection is used as a key."""
+        self._reject_if_too_deep(1, event)
         if self._is_expecting_key():
             span = self.text.make_span(event.start_mark)
             if findings := yaml_errors.detect_unrendered_template(self.text):
@@ -146,7 +148,7 @@ class YamlReader:
         allowed = ("map", "set") if is_map else ("seq", "omap", "pairs")
         span = self.text.make_span(event.start_mark)
         if event.tag and event.tag != "!" and event.tag not in [_TAG_PREFIX + name for name in allowed]:
-            self._add_error(Finding("bad-tag", "Helm ignores this tag", spans=(span,), hint=_TAG_HINT))
+            self._add_error(Finding("bad-tag", "Helm will ignore this YAML tag", spans=(span,), hint=_TAG_HINT))
         path = self._start_value(event)
         self.value_spans[path] = span
         collection = _OpenCollection({} if is_map else [], path, event.anchor, bool(event.flow_style))
@@ -155,6 +157,7 @@ class YamlReader:
         self._open_collections.append(collection)
 
     def _end_collection(self) -> None:
+        """Finish the innermost map or list, record its anchor and add the collection to its parent."""
         collection = self._open_collections.pop()
         # a nested value may have redefined the anchor, and then takes precedence
         if collection.anchor and self._anchors[collection.anchor] is collection:
@@ -202,6 +205,7 @@ class YamlReader:
     # Keys
 
     def _read_key(self, event: Any) -> None:
+        """Read a scalar as a map key, reporting keys that Helm rejects or converts."""
         if self.read_placeholder is not None and PLACEHOLDER_START in event.value:
             self._add_key(event.value, event)
             return
@@ -222,6 +226,7 @@ class YamlReader:
         self._add_key(key, event)
 
     def _add_key(self, key: str, event: Any) -> None:
+        """Record a key and its location in the innermost map, reporting a duplicate key."""
         parent = self._open_collections[-1]
         path = (*parent.path, key)
         span = self._get_span(event)
@@ -249,6 +254,7 @@ class YamlReader:
     # Aliases and merges
 
     def _read_alias(self, event: Any) -> None:
+        """Resolve an alias such as `*name`, and add the anchored value as a key or value."""
         anchored = self._anchors.get(event.anchor)
         if not isinstance(anchored, _AnchoredValue):
             reason = "refers to a value that contains it" if anchored else "has no preceding anchor"
@@ -264,7 +270,7 @@ class YamlReader:
                 "bad-merge", f"<< requires a map or a list of maps, but *{event.anchor} is neither", event
             )
             anchored = _AnchoredValue({}, None)
-        self._check_depth(anchored.depth, event)
+        self._reject_if_too_deep(anchored.depth, event)
         self._count_nodes(event, anchored.nodes, aliased=True)
         path = self._start_value(event)
         self.value_spans[path] = self._get_span(event)
@@ -304,6 +310,7 @@ class YamlReader:
     # Scalars
 
     def _read_scalar(self, event: Any) -> None:
+        """Read a scalar as the next key or value, and record its location."""
         self._count_nodes(event, 1)
         if not event.style and "?" in event.value and self._open_collections and self._open_collections[-1].is_flow:
             message = "Helm does not allow ? in an unquoted string inside brackets or braces"
@@ -323,6 +330,7 @@ class YamlReader:
         self._add_value(value)
 
     def _convert_number(self, value: int | float, event: Any) -> int | float | None:
+        """Round a number to a 64-bit float, warning if digits are lost. Report infinity and NaN, returning None."""
         if not math.isfinite(value):
             self._report_error("bad-number", "Helm does not support infinity or NaN", event, found=event.value)
             return None
@@ -347,23 +355,24 @@ class YamlReader:
                     "yaml-syntax", "Helm does not support the escape \\/", event, hint="use / without the backslash"
                 )
         if event.tag and (event.tag != "!" or not text):
-            return self._parse_tagged(event)
+            return self._parse_tagged_scalar(event)
         return text if event.tag or event.style else helm_scalar.parse_plain_scalar(text)
 
-    def _parse_tagged(self, event: Any) -> helm_scalar.Scalar:
+    def _parse_tagged_scalar(self, event: Any) -> helm_scalar.Scalar:
+        """Parse a scalar with a tag such as `!!int`. Report an unsupported or mismatched tag."""
         name = event.tag.removeprefix(_TAG_PREFIX)
         try:
             if event.tag.startswith(_TAG_PREFIX) and name in _SCALAR_TAGS:
                 return helm_scalar.parse_tagged_scalar(event.value, name)
             if event.tag != _TAG_PREFIX + "merge" or event.value != "<<":
-                self._report_error("bad-tag", "Helm ignores this tag", event, hint=_TAG_HINT)
+                self._report_error("bad-tag", "Helm will ignore this YAML tag", event, hint=_TAG_HINT)
         except helm_scalar.YamlTagError as error:
             self._report_error("bad-tag", str(error), event, found=f"!!{name}")
         return str(event.value)
 
     # Limits and findings
 
-    def _check_depth(self, added_depth: int, event: Any) -> None:
+    def _reject_if_too_deep(self, added_depth: int, event: Any) -> None:
         if len(self._open_collections) + added_depth > MAX_DEPTH:
             raise Rejected([report_too_deep(self.text.make_span(event.start_mark))])
 
