@@ -90,12 +90,13 @@ def _run_command_line(arguments: Sequence[str]) -> int:
 
 
 def _report_bug(error: Exception, arguments: Sequence[str]) -> None:
+    """Print an unexpected exception and ask for a bug report, with secrets redacted."""
     # not imported at the top, where Ctrl-C during the import would not be handled
     from chartgen.secrets.redact import redact_text
 
     command = shlex.join(["chartgen", *map(redact_text, arguments)])
     _print_error(f"error: this is a bug in chartgen {__version__}: {type(error).__name__}: {redact_text(str(error))}")
-    _print_error(f"  please report it, with your values files and this command: {command}")
+    _print_error(f"  please report the bug, with your values files and this command: {command}")
     if os.environ.get("CHARTGEN_TRACEBACK"):
         sys.excepthook(type(error), error, error.__traceback__)
     else:

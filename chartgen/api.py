@@ -43,7 +43,11 @@ def compile(
     files = tuple(os.fspath(layer) for layer in layers if not isinstance(layer, Mapping))
     ends_with_file = bool(layers) and not isinstance(layers[-1], Mapping)
     with exporting_rejections():
-        findings = [*_check_name(name), *_check_version(version), *_check_version_types(consul, kube_version)]
+        findings = [
+            *_check_chart_name(name),
+            *_check_chart_version(version),
+            *_check_version_types(consul, kube_version),
+        ]
         if has_errors(findings):
             raise Rejected(findings)
         options = Options(
@@ -60,7 +64,7 @@ def compile(
     return chart._replace(diagnostics=export_findings((*findings, *chart.diagnostics)))
 
 
-def _check_name(name: object) -> Iterator[Finding]:
+def _check_chart_name(name: object) -> Iterator[Finding]:
     """Report an invalid chart name: an error if it cannot be a file name, and otherwise a warning."""
     is_usable = isinstance(name, str) and index.is_file_name(name)
     if not is_usable or dns_label(str(name)):
@@ -72,8 +76,8 @@ def _check_name(name: object) -> Iterator[Finding]:
         )
 
 
-def _check_version(version: object) -> Iterator[Finding]:
-    """Report an invalid chart version: an error if Helm cannot load it, and a warning for one such as 1.2."""
+def _check_chart_version(version: object) -> Iterator[Finding]:
+    """Report an invalid chart version: an error if Helm rejects it, or a warning if it is not SemVer (1.2)."""
     is_usable = isinstance(version, str) and re.fullmatch(_HELM_VERSION, version) is not None
     if not is_usable or index.try_parse_version(str(version)) is None:
         yield Finding(

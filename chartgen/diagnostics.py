@@ -28,7 +28,7 @@ else:
 
 
 @dataclasses.dataclass
-class _Aliases:
+class _FixAliasFields:
     """Extra dataclass fields that make `mend` an alias of `fix`.
 
     `current_fix` is an InitVar so that `dataclasses.replace` forwards it and `dataclasses.asdict` omits it.
@@ -41,7 +41,7 @@ class _Aliases:
 class Diagnostic(_FindingTuple, Finding):
     """A finding that is also a named tuple of plain data. `fix` and `mend` are two names for the same field."""
 
-    __dataclass_fields__ = Finding.__dataclass_fields__ | _Aliases.__dataclass_fields__
+    __dataclass_fields__ = Finding.__dataclass_fields__ | _FixAliasFields.__dataclass_fields__
     mend: Fix | None
 
     def __new__(cls, *fields: Any, severity: Severity | None = None, **keywords: Any) -> "Diagnostic":

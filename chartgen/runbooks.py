@@ -25,9 +25,9 @@ CONSUL_PLACEHOLDER = "CONSUL_VERSION"
 PIPE_PLACEHOLDER = "PIPED_FILE"
 # `chartgen build` rejects these words, so a step that is pasted unchanged stops before it upgrades
 _PLACEHOLDER_NOTES = {
-    CONSUL_PLACEHOLDER: f"The release's Consul version is unknown: replace {CONSUL_PLACEHOLDER} with the version that "
-    "it runs (MAJOR.MINOR of APP VERSION in `helm list`), or print this runbook again with --consul.",
-    PIPE_PLACEHOLDER: f"The steps cannot read your pipe again: replace {PIPE_PLACEHOLDER} with a file that has the "
+    CONSUL_PLACEHOLDER: f"The release's Consul version is unknown. Replace {CONSUL_PLACEHOLDER} with the running "
+    "version (MAJOR.MINOR of APP VERSION in `helm list`), or print this runbook again with --consul.",
+    PIPE_PLACEHOLDER: f"The steps cannot read your pipe again. Replace {PIPE_PLACEHOLDER} with a file that has the "
     "same content.",
 }
 _DIRECTORY = "_runbooks"
@@ -60,6 +60,7 @@ class Runbook(NamedTuple):
 
 
 def list_runbook_names() -> list[str]:
+    """Return the sorted names of the bundled runbooks."""
     files = (bundled_paths.TEMPLATES / _DIRECTORY).glob(f"[!_]*{_SUFFIX}")
     return sorted(file.name.removesuffix(_SUFFIX) for file in files)
 
@@ -110,13 +111,13 @@ def _describe_rebuild(rebuild: RebuildPlan) -> Iterator[str]:
         yield (
             "No chart built from these values was found, so the upgrades keep only the values and flags shown below. "
             "If the running chart was built with --set, --mirror, --digests, --patches or --late, print this runbook "
-            "again with the same flags. If it was adopted, use the values file that has the *.adopted.yaml file next to "
-            "it, or every workload will restart."
+            "again with the same flags. If the release was adopted, use the values file that is next to its "
+            "*.adopted.yaml file, or every workload will restart."
         )
     if rebuild.late:
         yield (
-            "The upgrades keep the release's install-time values, but the other commands do not read them. If they "
-            "change a name or the number of servers, print this runbook again with those values."
+            "The upgrades keep the release's install-time values, but the other commands do not read them. If these "
+            "values change a name or the number of servers, print this runbook again with the values."
         )
 
 

@@ -159,12 +159,14 @@ class Chart(ChartFields):
         )
 
     def _make_evaluator(self, release: str, namespace: str, upgrade: bool) -> ExpressionEvaluator:
+        """Return a function that evaluates the chart's placeholders for a Helm release."""
         helpers = (self.texts.get(_HELPERS, ""), _read_install_helpers()) if self.late else ()
         return install_time.make_install_evaluator(
             self.values, release, namespace, upgrade=upgrade, chart=self.name, version=self.version, helpers=helpers
         )
 
     def _iter_installed_documents(self, release: str, namespace: str, upgrade: bool) -> Iterator[Document]:
+        """Return an iterator over the release's documents, omitting upgrade-only documents for an install."""
         return (
             manifest.for_release(release, namespace)
             for manifest in self.documents
@@ -196,7 +198,7 @@ class Chart(ChartFields):
         upgrade: bool = False,
         every_hook: bool = False,
     ) -> list[tuple[str, str]]:
-        """Return the objects of `manifests` as (template name, YAML) pairs."""
+        """Return the same objects as `manifests`, as (template name, YAML) pairs."""
         evaluate = self._make_evaluator(release, namespace, upgrade)
         entries = [
             (

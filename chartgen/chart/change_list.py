@@ -37,5 +37,6 @@ def redact_entry(entry: Mapping[str, Any]) -> Mapping[str, Any]:
 
 
 def _redact_field(field: re.Match[str]) -> str:
+    """Reduce a `FIELD from OLD to NEW` match to the field name if either value is a secret."""
     keys = tuple(re.findall(r'[^.\[\]"]+', field["name"]))
     return field["name"] if any(find_secrets([field["old"], field["new"]], keys)) else field[0]

@@ -1,6 +1,6 @@
 """The SHA256SUMS file of a chart, which records what chartgen wrote.
 
-It tells a chart that was edited after the build from one that another chartgen compiled differently.
+The checksums distinguish a chart that was edited after the build from a chart built by another chartgen version.
 """
 
 import hashlib

@@ -42,7 +42,7 @@ def format_values_file(values: Mapping[str, Any], install_values: InstallValues)
 
 def format_schema_file(values: Mapping[str, Any], install_values: InstallValues) -> str:
     """Return the content of `values.schema.json`: a draft-07 schema with each value as a default."""
-    values = _restore_install_values(values, install_values)
+    values = _add_missing_install_values(values, install_values)
     header = {"$schema": "http://json-schema.org/draft-07/schema#"}
     keywords = (
         {"$defs": install_time.collect_referenced_definitions([*install_values.values()])}
@@ -50,7 +50,9 @@ def format_schema_file(values: Mapping[str, Any], install_values: InstallValues)
         else {"readOnly": True}
     )
     description = _PARTLY_BAKED_DESCRIPTION if install_values else _BAKED_DESCRIPTION
-    return _format_json({**header, **keywords, "description": description, **_build_schema(values, install_values, ())})
+    return _format_diffable_json(
+        {**header, **keywords, "description": description, **_build_values_schema(values, install_values, ())}
+    )
 
 
 def format_frozen_file(
@@ -60,14 +62,14 @@ def format_frozen_file(
 
     For a renamed image, the original name is accepted too, because the user's values file still contains it.
     """
-    values = _restore_install_values(values, install_values)
+    values = _add_missing_install_values(values, install_values)
     original_names = {new: old for old, new in renamed_images.items()}
     original = (
         images.replace_images(values, lambda use: original_names.get(use.image, use.image))
         if renamed_images
         else values
     )
-    return _format_json(_build_accepted_values(values, original, schema.load_sections(), install_values, ()))
+    return _format_diffable_json(_build_accepted_values(values, original, schema.load_sections(), install_values, ()))
 
 
 def is_accepted_override(
@@ -102,6 +104,7 @@ def find_rejected_keys(
 
 
 def _iter_rejected_paths(value: Any, accepted: Any, path: KeyPath) -> Iterator[KeyPath]:
+    """Yield each key path at or under `path` whose value is not listed in `accepted`, a subtree of frozen.json."""
     if isinstance(accepted, dict) and isinstance(value, dict | None):
         for key in sorted({*accepted, *(value or ())}):
             yield from _iter_rejected_paths((value or {}).get(key), accepted.get(key, [None]), (*path, key))
@@ -109,7 +112,7 @@ def _iter_rejected_paths(value: Any, accepted: Any, path: KeyPath) -> Iterator[K
         yield path
 
 
-def _restore_install_values(values: Mapping[str, Any], install_values: InstallValues) -> Mapping[str, Any]:
+def _add_missing_install_values(values: Mapping[str, Any], install_values: InstallValues) -> Mapping[str, Any]:
     """Add a null for each install-time value that is missing from `values`, so that Helm can still set it."""
     for path in install_values:
         if not tree.has_path(values, path):
@@ -117,12 +120,13 @@ def _restore_install_values(values: Mapping[str, Any], install_values: InstallVa
     return values
 
 
-def _format_json(data: Any) -> str:
+def _format_diffable_json(data: Any) -> str:
     """Format JSON with one value per line, so that two chart versions are easy to diff."""
     return json.dumps(data, separators=(",\n", ": ")) + "\n"
 
 
-def _build_schema(value: Any, install_values: InstallValues, path: KeyPath) -> dict[str, Any]:
+def _build_values_schema(value: Any, install_values: InstallValues, path: KeyPath) -> dict[str, Any]:
+    """Return the JSON Schema for the value at `path`: its default, plus constraints if it is an install-time value."""
     if not isinstance(value, dict) or not value or path in install_values:
         # Helm drops nulls in lists of a chart's own values
         default = {"default": drop_nulls(value)}
@@ -132,16 +136,16 @@ def _build_schema(value: Any, install_values: InstallValues, path: KeyPath) -> d
         # Helm validates a null that removes no default, such as the one in the values file of the build
         return {**default, "allOf": [{"anyOf": [{"type": "null"}, {"allOf": limits}]}] if value is None else limits}
     if not install_values:
-        return {"properties": {key: _build_schema(item, install_values, path) for key, item in value.items()}}
+        return {"properties": {key: _build_values_schema(item, install_values, path) for key, item in value.items()}}
     node: dict[str, Any] = {
-        "properties": {key: _build_schema(item, install_values, (*path, key)) for key, item in value.items()}
+        "properties": {key: _build_values_schema(item, install_values, (*path, key)) for key, item in value.items()}
     }
-    if required := [key for key in value if _is_required((*path, key), install_values)]:
+    if required := [key for key in value if _is_required_key((*path, key), install_values)]:
         node["required"] = required
     return node
 
 
-def _is_required(path: KeyPath, install_values: InstallValues) -> bool:
+def _is_required_key(path: KeyPath, install_values: InstallValues) -> bool:
     """Return whether a key is a section with install-time values, or an install-time value that cannot be empty.
 
     Users clear a value by setting it to null, which removes its key.
@@ -153,6 +157,7 @@ def _is_required(path: KeyPath, install_values: InstallValues) -> bool:
 def _build_accepted_values(
     value: Any, original: Any, sections: Mapping[str, Any] | None, install_values: InstallValues, path: KeyPath
 ) -> Any:
+    """Return the frozen.json subtree for the value at `path`: a map, a list of accepted values, or "any"."""
     if path in install_values:
         return _ANY
     if not isinstance(value, dict) or (

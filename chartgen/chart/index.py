@@ -148,7 +148,7 @@ def is_file_name(text: str) -> bool:
 
 
 def is_entry(entry: Any) -> bool:
-    """Return whether `entry` is a map with a string `name` and `version`."""
+    """Return whether `entry` is a valid index entry: a map whose `name` and `version` are strings."""
     return isinstance(entry, dict) and all(isinstance(entry.get(key), str) for key in ("name", "version"))
 
 

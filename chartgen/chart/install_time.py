@@ -113,6 +113,7 @@ def make_renderer(
 
 
 def _evaluate_release_expressions(values: Mapping[str, Any], release: str, namespace: str) -> dict[str, str]:
+    """Map each template expression for a release name or namespace, such as `.Release.Name`, to its result."""
     return {
         ".Release.Name": release,
         ".Release.Namespace": namespace,
@@ -124,6 +125,7 @@ def _evaluate_release_expressions(values: Mapping[str, Any], release: str, names
 
 
 def _report_needs_helm(values: Mapping[str, Any], text: str) -> Finding:
+    """Return an error for the value that contains `text`, a template that only Helm can evaluate."""
     path = next((path for path, template_text in templated.iter_templated_strings(values) if template_text == text), ())
     return Finding(
         "needs-helm",

@@ -60,9 +60,11 @@ def build_chart_yaml(chart: ChartFields) -> dict[str, Any]:
         RENAMED: format_block_yaml(dict(renamed)) if renamed else "",
         BASELINE: f"{kept.namespace}/{kept.release}" if kept is not None else "",
         **common["annotations"],
-        _IMAGES: _format_rows({"name": image_name.get_short_name(image), "image": image} for image in image_names),
+        _IMAGES: _format_list_annotation(
+            {"name": image_name.get_short_name(image), "image": image} for image in image_names
+        ),
         _PRERELEASE: "true" if is_prerelease else "",
-        CHANGES: _format_rows({"kind": kind, "description": text} for kind, text in chart.changes),
+        CHANGES: _format_list_annotation({"kind": kind, "description": text} for kind, text in chart.changes),
         SIGN_KEY: format_block_yaml({"fingerprint": fingerprint, "url": key_url}) if fingerprint else "",
     }
     return {
@@ -157,6 +159,7 @@ def extract_overrides(values: Mapping[str, Any]) -> dict[str, Any]:
 def _diff_from_defaults(
     values: Mapping[str, Any], defaults: Mapping[str, Any], sections: Mapping[str, Any]
 ) -> dict[str, Any]:
+    """Return the parts of `values` that differ from `defaults`, skipping any of `sections` that is missing."""
     overrides: dict[str, Any] = {}
     for key in (*values, *(key for key in defaults if key not in values)):
         value, default = values.get(key), defaults.get(key)
@@ -176,8 +179,8 @@ def hash_inputs(values: Mapping[str, Any], flags: Sequence[str]) -> str:
     return hashlib.sha256(text.encode()).hexdigest()
 
 
-def _format_rows(rows: Iterable[Mapping[str, str]]) -> str:
-    """Format rows as a YAML string for Artifact Hub; "" if there are none."""
+def _format_list_annotation(rows: Iterable[Mapping[str, str]]) -> str:
+    """Format a list of maps as the YAML string of an Artifact Hub annotation, or return "" if the list is empty."""
     entries = [dict(row) for row in rows]
     return format_block_yaml(entries) if entries else ""
 

@@ -35,25 +35,26 @@ def require_replaceable_directory(directory: Path, inputs: Iterable[str] = (), a
     `inputs` are the files that the build read. `archives` may include the archive of the chart in the directory.
     """
     if directory.is_symlink():
-        _reject_replacement(directory, f"is a symbolic link. Remove it, {_CHOOSE_ANOTHER}")
+        _reject_replacement(directory, f"is a symbolic link. Remove the link, {_CHOOSE_ANOTHER}")
     if not directory.exists():
         return
     if not directory.is_dir():
-        _reject_replacement(directory, f"is a file, not a chart directory. Move it, {_CHOOSE_ANOTHER}")
+        _reject_replacement(directory, f"is a file, not a chart directory. Move the file, {_CHOOSE_ANOTHER}")
     if inside := [name for name in inputs if Path(name).resolve().is_relative_to(directory.resolve())]:
         _reject_replacement(
-            directory, f"contains {_format_names(inside)}, an input of this build. Move the input, {_CHOOSE_ANOTHER}"
+            directory,
+            f"contains {_format_file_names(inside)}, an input of this build. Move the input, {_CHOOSE_ANOTHER}",
         )
     if all(entry.name in _FILE_MANAGER_FILES for entry in directory.iterdir()):
         return
     chart_yaml = directory / "Chart.yaml"
     if not chart_yaml.is_file() or not is_compiled_by_chartgen(chart_yaml.read_text("utf-8", errors="replace")):
-        _reject_replacement(directory, f"is not a chart that chartgen compiled. Move it, {_CHOOSE_ANOTHER}")
-    if foreign := _find_foreign_files(directory, archives):
+        _reject_replacement(directory, f"is not a chart that chartgen compiled. Move the directory, {_CHOOSE_ANOTHER}")
+    if edited := _find_added_or_edited_files(directory, archives):
         _reject_replacement(
             directory,
-            f"contains files that were added or edited after the build: {_format_names(foreign)}. Move or delete them "
-            "and build again; to keep a change, put it in your values or in a --patches file",
+            f"contains files that were added or edited after the build: {_format_file_names(edited)}. Move or delete "
+            "them and build again; to keep a change, put it in your values or in a --patches file",
         )
 
 
@@ -61,11 +62,11 @@ def require_replaceable_archive(archive: Path) -> None:
     """Raise FileExistsError unless `archive` is missing, is empty, or is a chart that chartgen wrote."""
     if not archive.exists() or not archive.stat().st_size:
         return
-    if not is_compiled_by_chartgen(_read_archive(archive).get("Chart.yaml", b"").decode(errors="replace")):
-        _reject_replacement(archive, f"is not a chart that chartgen compiled. Move it, {_CHOOSE_ANOTHER}")
+    if not is_compiled_by_chartgen(_try_read_archive(archive).get("Chart.yaml", b"").decode(errors="replace")):
+        _reject_replacement(archive, f"is not a chart that chartgen compiled. Move the file, {_CHOOSE_ANOTHER}")
 
 
-def _find_foreign_files(directory: Path, archives: Iterable[Path]) -> list[str]:
+def _find_added_or_edited_files(directory: Path, archives: Iterable[Path]) -> list[str]:
     """Return the files and symlinks that were added to a chart directory, or edited, after the build."""
     files = {
         name: data
@@ -89,14 +90,14 @@ def _has_checksum(content: bytes, checksum: str | None) -> bool:
 def _hash_matching_archive(files: Mapping[str, bytes], archives: Iterable[Path]) -> dict[str, str] | None:
     """Return the file checksums of the first archive whose Chart.yaml matches `files`, or None."""
     for archive in archives:
-        packed = _read_archive(archive)
+        packed = _try_read_archive(archive)
         if packed.get("Chart.yaml") == files["Chart.yaml"]:
             return {name: checksums.hash_content(content) for name, content in packed.items()}
     return None
 
 
 def _collect_legacy_file_names(files: Mapping[str, bytes]) -> set[str]:
-    """List the file names that a chart without checksums can have."""
+    """Return the file names that chartgen 0.1 and 0.2, which recorded no checksums, could write to a chart."""
     manifests = [template.output for component in components.load_components() for template in component.templates]
     manifests += [crd.file for version in consul_versions.load_supported_versions() for crd in crds.load_crds(version)]
     patch_count = files["Chart.yaml"].count(b"--patches sha256:")
@@ -109,14 +110,15 @@ def _collect_legacy_file_names(files: Mapping[str, bytes]) -> set[str]:
     }
 
 
-def _read_archive(archive: Path) -> Mapping[str, bytes]:
+def _try_read_archive(archive: Path) -> Mapping[str, bytes]:
+    """Return the files in a chart archive, or an empty map if the archive is missing or invalid."""
     try:
         return reader.read_chart_files(archive) if archive.is_file() else {}
     except Rejected:
         return {}
 
 
-def _format_names(names: Sequence[str]) -> str:
+def _format_file_names(names: Sequence[str]) -> str:
     more = len(names) - _MAX_LISTED
     return ", ".join(names[:_MAX_LISTED]) + (f" and {more} more" if more > 0 else "")
 

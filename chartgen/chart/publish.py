@@ -135,6 +135,7 @@ def move_staged_charts(
 def _move_charts(
     charts: Sequence[StagedChart], root: Path, old_index: index.Index
 ) -> list[Published | OSError | Rejected]:
+    """Move staged charts into `root` and update index.yaml. The caller must hold the directory lock."""
     with atomic.block_signals(), ExitStack() as rollback:
         results = [_move_chart(chart, root, old_index, rollback) for chart in charts]
         entries = [
@@ -181,7 +182,11 @@ def get_chart_paths(entry: index.Entry, root: Path, folder: Folder = "version") 
     name, version = entry["name"], entry["version"]
     for part in (name, version):
         if not index.is_file_name(part):
-            reject("bad-chart-name", f"{part!r} cannot be used in a file name", str(root / index.FILE))
+            reject(
+                "bad-chart-name",
+                f"chart name or version {part!r} cannot be used in a file name",
+                str(root / index.FILE),
+            )
     archive = root / f"{name}-{version}.tgz"
     if folder in ("none", False):
         return root, archive
@@ -222,8 +227,8 @@ def _require_replaceable_destination(directory: Path, root: Path, inputs: Sequen
         if (directory.parent / "Chart.yaml").is_file():
             ownership.require_replaceable_directory(directory.parent)
             problem = (
-                "is a chart that was built with --folder name. Pass that option again, or delete the directory "
-                "(its archive is kept)"
+                "is a chart that was built with --folder name. Pass --folder name again, or delete the directory; "
+                "the chart's archive will remain"
             )
             raise FileExistsError(errno.ENOTEMPTY, problem, str(directory.parent))
         ownership.require_replaceable_directory(

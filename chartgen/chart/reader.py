@@ -34,6 +34,7 @@ def read_directory_files(path: Path) -> dict[str, bytes]:
 
 
 def _read_archive(path: Path) -> dict[str, bytes]:
+    """Return the content of each file in a chart archive. Raise `Rejected` if it is corrupt or too large."""
     contents: dict[str, bytes] = {}
     remaining = _MAX_BYTES
     try:

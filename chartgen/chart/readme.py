@@ -60,6 +60,7 @@ def _format_diagram_section(diagram: str) -> str:
 
 
 def _format_install_values_section(values: Mapping[str, Any], install_values: Sequence[KeyPath]) -> str:
+    """Return the README section that lists the install-time values and their defaults, or "" if there are none."""
     if not install_values:
         return ""
     rows = "".join(

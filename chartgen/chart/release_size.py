@@ -48,9 +48,9 @@ def check_release_size(chart: Chart, merged: MergedValues) -> Iterator[Finding]:
         path,
         values.find_value_spans(path, merged.sources),
         expected=f"at most {MAX_SECRET_BYTES} bytes",
-        hint="baseline objects are stored twice; build without --baseline, which will restart pods"
+        hint="Helm stores baseline objects twice; build without --baseline, although pods will restart once"
         if is_due_to_baseline
-        else "move large content to your own ConfigMap or Secret, and mount it",
+        else "move large content to a separate ConfigMap or Secret, and mount it as a volume",
     )
 
 
@@ -64,16 +64,17 @@ def estimate_secret_size(chart: Chart, *, within: int = 0) -> int:
 
 
 def _estimate_compressed_size(chart: Chart, level: int) -> int:
+    """Estimate the size of the release in bytes, after zlib compression at `level` and base64 encoding."""
     compressor = zlib.compressobj(level)
     size = 0
     # compress incrementally, because the whole payload is many times larger than the values
-    for payload in _iter_payloads(chart):
+    for payload in _iter_release_payloads(chart):
         size += len(compressor.compress(payload))
     size += len(compressor.flush())
     return _OVERHEAD_BYTES + (size + 2) // 3 * 4
 
 
-def _iter_payloads(chart: Chart) -> Iterator[bytes]:
+def _iter_release_payloads(chart: Chart) -> Iterator[bytes]:
     """Yield the payloads that Helm stores in a release, without the enclosing JSON syntax."""
     for name, text in chart.files.items():
         # Helm stores the data of values.yaml, not its text

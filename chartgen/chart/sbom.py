@@ -33,7 +33,7 @@ def format_cyclonedx(images: Iterable[Image], name: str, version: str = "") -> s
     tool = Component(type=ComponentType.APPLICATION, name="chartgen", version=__version__, bom_ref="chartgen")
     uses = [(image.name, [str(use) for use in image.uses]) for image in images]
     content = json.dumps([name, version, __version__, timestamp, uses])
-    components = [_build_component(image) for image in images]
+    components = [_build_image_component(image) for image in images]
     bom = Bom(
         components=components,
         serial_number=uuid.uuid5(_UUID_NAMESPACE, content),
@@ -48,7 +48,8 @@ def format_cyclonedx(images: Iterable[Image], name: str, version: str = "") -> s
     return json.dumps(data, indent=2, ensure_ascii=False) + "\n"
 
 
-def _build_component(image: Image) -> Component:
+def _build_image_component(image: Image) -> Component:
+    """Return the CycloneDX component for a container image."""
     reference = image.reference
     properties = [Property(name="chartgen:used-by", value=f"{use.object} {use.by}") for use in image.uses]
     if reference is None:

@@ -61,7 +61,7 @@ def _parse_maintainers(
         name, email = (part.strip(' "<>') for part in text.partition("<")[::2])
         if not name:
             raise click.BadParameter(
-                f"{text!r} has no name; expected a value such as 'Platform team <platform@example.com>'"
+                f"{text!r} has no maintainer name; expected a value such as 'Platform team <platform@example.com>'"
             )
         maintainers.append({"name": name, "email": email} if email else {"name": name})
     return tuple(maintainers)
@@ -79,7 +79,7 @@ def _parse_sign_key(
             f"{arguments[0]} is not a key fingerprint; expected 40 hex digits, as in `gpg --list-keys`"
         )
     if not url.startswith(("https://", "http://")):
-        raise click.BadParameter(f"{url} is not a public key URL; it must start with https://")
+        raise click.BadParameter(f"{url} is not a public key URL; expected a URL that starts with https://")
     return {"fingerprint": fingerprint, "url": url}
 
 
@@ -108,7 +108,7 @@ def _parse_sign_key(
 )  # fmt: skip
 @click.option(
     "--registry", metavar="oci://…",
-    help="Base the next version on the latest one in this OCI registry.",
+    help="Base the next chart version on the latest version in this OCI registry.",
 )  # fmt: skip
 @common.PLAIN_HTTP
 @click.option(
@@ -124,7 +124,7 @@ def _parse_sign_key(
 @common.target_options
 @click.option(
     "--scheduler", metavar="ADDRESS",
-    help="Build the charts in chartgen.yaml on this Dask scheduler's workers, such as tcp://10.0.0.1:8786.",
+    help="Build the charts in chartgen.yaml on the Dask scheduler at this address, such as tcp://10.0.0.1:8786.",
 )  # fmt: skip
 @chart_options
 @click.option(
@@ -196,14 +196,14 @@ def build(
     if is_project_run(build_file, inputs, choice):
         return _build_charts(build_file, choice, adjustments, requested, extra, output, fail_level)
     if extra.scheduler is not None:
-        raise click.UsageError(f"--scheduler only builds the charts in {FILE}; it cannot be used with -f or --set.")
+        raise click.UsageError(f"--scheduler only builds the charts in {FILE}. Omit -f and --set, or --scheduler.")
     reject_defaults_as_next_version(inputs, requested.output, requested.name)
     warn_about_unused_values(inputs, output)
     try:
         finder = TargetFinder(build_file)
         requested = requested.with_candidates(target_flags, finder.inspect_build_file(requested.files))
         transforms = _add_baseline(requested, adjustments.load())
-        with _pull_newest(requested, plain_http=extra.plain_http) as pulled:
+        with _pull_newest_charts(requested, plain_http=extra.plain_http) as pulled:
             chart = _compile_chart(
                 finder.add_previous_version(requested, pulled), inputs, transforms, build_file.selection
             )
@@ -225,14 +225,14 @@ def _reject_conflicting_options(requested: Build, extra: BuildOptions) -> None:
         (extra.bump and has_version, "--bump and --version cannot be used together."),
         (
             requested.registry and has_version,
-            "--registry cannot be used with --version, because it determines the next version.",
+            "--registry cannot be used with --version, because the registry determines the next version.",
         ),
         (
             extra.check and requested.registry,
-            "--check cannot be used with --registry; it only compares charts in the output directory.",
+            "--check cannot be used with --registry; only charts in the output directory are compared.",
         ),
         (extra.check and extra.bump, "--check cannot be used with --bump, which always creates a new version."),
-        (extra.check and extra.scheduler, "--check cannot be used with --scheduler; it compares charts locally."),
+        (extra.check and extra.scheduler, "--check cannot be used with --scheduler; charts are compared locally."),
     ):
         if is_conflict:
             raise click.UsageError(message)
@@ -247,6 +247,7 @@ def _build_charts(
     output: Output,
     fail_on: str,
 ) -> int:
+    """Build the selected charts of chartgen.yaml, or only compare them with --check, and return the exit code."""
     if requested.baseline is not None:
         raise click.UsageError(f"--baseline requires -f. In {FILE}, set the `baseline` key of each chart instead.")
     # imported lazily: a single-chart build does not need it
@@ -270,6 +271,7 @@ def _build_charts(
 
 
 def _compile_chart(build: Build, inputs: ValuesArguments, transforms: Transforms | None, selection: Selection) -> Chart:
+    """Compile the command-line values into a chart, for the baseline's Helm release if --baseline is given."""
     options = build._replace(baseline=None).make_options(selection)._replace(transforms=transforms)
     if build.baseline is not None and transforms is not None and (baseline := transforms.baseline) is not None:
         running = inspect_manifests(baseline.objects) if baseline.is_complete else baseline.helm_release
@@ -295,7 +297,7 @@ def _add_baseline(requested: Build, transforms: Transforms | None) -> Transforms
 
 
 @contextmanager
-def _pull_newest(build: Build, *, plain_http: bool) -> Iterator[Sequence[Entry]]:
+def _pull_newest_charts(build: Build, *, plain_http: bool) -> Iterator[Sequence[Entry]]:
     """Yield the index entries of the newest charts in the build's registry, pulled to a temporary directory."""
     if build.registry is None:
         yield ()
@@ -342,12 +344,13 @@ def _write_chart(
         )
     elif output.format == "text" and not output.quiet:
         report_target(chart.target, output)
-        output.write(_format_summary(outcome, output) + _describe_baseline(kept, baseline_path))
+        output.write(_format_build_summary(outcome, output) + _describe_baseline(kept, baseline_path))
         print_next_step(outcome.decision.next_step, outcome.published.archive, output)
     return SUCCESS
 
 
-def _format_summary(outcome: PublishOutcome, output: Output) -> str:
+def _format_build_summary(outcome: PublishOutcome, output: Output) -> str:
+    """Format the chart's name, version bump, object count and location for the terminal."""
     decision, published = outcome.decision, outcome.published
     name = f"{decision.chart.name} {decision.chart.version}"
     if not published.written:

@@ -41,7 +41,7 @@ def resolve_charts(build_file: BuildFile, choice: ChartSelection, output: Output
     all_charts = load_project_charts(build_file)
     selected = select_charts(all_charts, choice.charts)
     if choice.changed_since is not None:
-        selected = _select_changed(selected, all_charts, choice.changed_since, output)
+        selected = _select_changed_charts(selected, all_charts, choice.changed_since, output)
     if choice.shard is not None:
         shard, shard_count = choice.shard
         # adjacent charts take similar time, so giving each shard every Nth chart balances the load
@@ -54,7 +54,10 @@ def load_project_charts(build_file: BuildFile) -> ProjectCharts:
     charts = expand_charts(build_file)
     if charts.builds or has_errors(charts.findings) or not build_file.has_charts:
         return charts
-    message, hint = f"{project.FILE} defines no charts: no file matches its patterns", "check the paths in `values`"
+    message, hint = (
+        f"{project.FILE} defines no charts because no file matches its patterns",
+        "check the paths in `values`",
+    )
     empty = Finding("nothing-checked", message, "unwise", spans=(Span(project.FILE, 0, 0),), hint=hint)
     return charts._replace(findings=(*charts.findings, empty))
 
@@ -109,7 +112,10 @@ def open_revision(since: str) -> tuple["Revision", list[Finding]]:
     return revision, [Finding("no-merge-base", message)] if base.is_fallback else []
 
 
-def _select_changed(selected: ProjectCharts, all_charts: ProjectCharts, since: str, output: Output) -> ProjectCharts:
+def _select_changed_charts(
+    selected: ProjectCharts, all_charts: ProjectCharts, since: str, output: Output
+) -> ProjectCharts:
+    """Return the selected charts that have changed since the git revision `since`, and print their number."""
     from chartgen.project.changed import find_changes
 
     revision, warnings = open_revision(since)
@@ -135,7 +141,7 @@ def resolve_single_chart(
     """
     if adjustments != common.TransformFlags():
         raise click.UsageError(
-            f"--mirror, --digests and --patches cannot be used with --chart; set them in {project.FILE}."
+            f"--mirror, --digests and --patches cannot be used with --chart; set these options in {project.FILE}."
         )
     choice = ChartSelection((name,))
     is_project_run(build_file, inputs, choice)
@@ -144,7 +150,7 @@ def resolve_single_chart(
         raise Rejected(charts.findings)
     if len(charts.builds) > 1:
         names = ", ".join(build.name for build in charts.builds)
-        raise click.BadParameter(f"{name} matches multiple charts: {names}", param_hint="--chart")
+        raise click.BadParameter(f"{name} matches multiple charts: {names}. Specify one chart.", param_hint="--chart")
     return TargetFinder().add_previous_version(charts.builds[0])
 
 

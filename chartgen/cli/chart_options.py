@@ -82,7 +82,7 @@ def is_project_run(
     if choice != ChartSelection():
         if has_values:
             raise click.UsageError(
-                f"Cannot combine values with charts from {project.FILE}, which have their own values."
+                f"Cannot combine values with charts from {project.FILE}. Pass either values or a chart selection."
             )
         if not build_file.has_charts:
             reason = "lists no charts" if project.has_build_file() else "is not in the current directory"

@@ -44,12 +44,12 @@ def check_charts(charts: ProjectCharts, output: Output) -> tuple[list[Finding], 
             results.append(result)
             advance()
     return attach_fallback_locations(
-        (*_escalate_empty_project(charts), *fleet.merge_findings(results)), [FILE]
+        (*_list_findings_requiring_charts(charts), *fleet.merge_findings(results)), [FILE]
     ), results
 
 
-def _escalate_empty_project(charts: ProjectCharts) -> list[Finding]:
-    """Return the findings about chartgen.yaml, with the warning about an empty chart list raised to an error."""
+def _list_findings_requiring_charts(charts: ProjectCharts) -> list[Finding]:
+    """Return the findings about chartgen.yaml, treating an empty chart list as an error instead of a warning."""
     return [
         replace(finding, weight="refused") if finding.code == "nothing-checked" else finding
         for finding in charts.findings
@@ -78,7 +78,7 @@ def build_and_report(
         return get_exit_code(findings, fail_on)
     output.warn(findings)
     if output.format == "text":
-        rows = [_format_row(chart) for chart in summaries if chart.published.written or output.verbose]
+        rows = [_format_chart_row(chart) for chart in summaries if chart.published.written or output.verbose]
         report_fleet_targets({chart.name: chart.target for chart in summaries}, output)
         if rows and not output.quiet:
             output.write(format_table(("chart", "version", "result"), rows) + "\n")
@@ -100,6 +100,7 @@ def _build_with_progress(
     *,
     plain_http: bool,
 ) -> Sequence[BuildResult]:
+    """Build the charts while showing a progress bar, and return the results."""
     built: list[Build] = []
     with _show_progress(len(charts.builds), "building", output) as advance:
 
@@ -125,7 +126,7 @@ def report_staleness(charts: ProjectCharts, output: Output, fail_on: str) -> int
         for comparison in fleet.compare_all(charts):
             comparisons.append(comparison)
             advance()
-    return print_stale_charts(comparisons, _escalate_empty_project(charts), output, fail_on)
+    return print_stale_charts(comparisons, _list_findings_requiring_charts(charts), output, fail_on)
 
 
 def print_stale_charts(
@@ -135,7 +136,7 @@ def print_stale_charts(
     charts = [*comparisons]
     stale = [chart.build.name for chart in charts if chart.stale]
     rejected = [chart.build.name for chart in charts if chart.rejected]
-    hint = f"to update it, run `{format_command_line(replacements={'--check': None})}`"
+    hint = f"to update the chart, run `{format_command_line(replacements={'--check': None})}`"
     findings = [
         replace(finding, hint=hint) if finding.code == "chart-stale" else finding
         for finding in attach_fallback_locations((*other_findings, *fleet.merge_findings(charts)), [FILE])
@@ -154,7 +155,8 @@ def print_stale_charts(
     return get_exit_code(findings, fail_on)
 
 
-def _format_row(chart: ChartSummary) -> tuple[str, str, str]:
+def _format_chart_row(chart: ChartSummary) -> tuple[str, str, str]:
+    """Return the name, version and result cells for a chart in the table that `build` prints."""
     if not chart.published.written:
         return chart.name, chart.version, "unchanged"
     step = f", {chart.step} bump from {chart.previous}" if chart.previous and chart.step else ""

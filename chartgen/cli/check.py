@@ -26,6 +26,7 @@ from chartgen.values.inputs import ValuesArguments
 
 
 def _validate_chart_version(_: click.Context, __: click.Parameter, text: str | None) -> str | None:
+    """Return the --chart-version argument. Raise BadParameter unless it is a version or a range."""
     if text is None:
         return None
     # imported lazily: few checks have a chart version
@@ -97,7 +98,7 @@ def check(
         fail_level = "never" if exit_zero else fail_on or build_file.fail_on
         if is_project_run(build_file, inputs, choice, has_paths=bool(paths)):
             if chart_version is not None:
-                raise click.UsageError("--chart-version requires a values file; chartgen.yaml lists compiled charts.")
+                raise click.UsageError("--chart-version requires a values file; it does not apply to chartgen.yaml.")
             # imported lazily: only chartgen.yaml needs the multi-chart code
             from chartgen.cli import charts
 
@@ -118,13 +119,14 @@ def check(
     findings += deployment_findings
     output.write_check_report(findings, entries)
     if output.format == "text" and (subjects.files or entries or findings or not skip_others):
-        _print_conclusion(findings, subjects, unknown_count, output)
+        _print_check_summary(findings, subjects, unknown_count, output)
     return USAGE_ERROR if subjects.is_empty else get_exit_code(findings, fail_level)
 
 
 def _check_deployments(
     subjects: check_paths.CheckSubjects, inputs: ValuesArguments, options: Options, output: Output
 ) -> tuple[list[Finding], list[dict[str, Any]], str]:
+    """Check the deployments; return their findings, JSON report entries and formatted count of unknown values."""
     if not subjects.deployments:
         return [], [], ""
     # imported lazily: a plain values file is no deployment
@@ -163,9 +165,10 @@ def _check_inputs(inputs: ValuesArguments, options: Options, output: Output) -> 
     return attach_fallback_locations(findings, inputs.files)
 
 
-def _print_conclusion(
+def _print_check_summary(
     findings: Sequence[Finding], subjects: check_paths.CheckSubjects, unknown_count: str, output: Output
 ) -> None:
+    """Print how many values were skipped, and either that the values are valid or how to fix the findings."""
     if unknown_count:
         suffix = "" if output.verbose else "; use -v to list them"
         output.info(f"skipped {unknown_count} that cannot be resolved from the repository{suffix}")

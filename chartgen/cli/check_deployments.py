@@ -25,7 +25,7 @@ class DeploymentsReport(NamedTuple):
 def check_and_print_deployments(
     deployments: Sequence[Deployment], inputs: ValuesArguments, options: Options, output: Output
 ) -> DeploymentsReport:
-    """Check deployments, and print a line for each. Their values are merged over -f files and under --set flags."""
+    """Check each deployment and print a line about it. Its values override -f files, and --set flags override both."""
     loaded = inputs.read()
     below = tuple(Layer(source) for source in loaded.sources if not source.name.startswith("--"))
     above = tuple(Layer(source) for source in loaded.sources if source.name.startswith("--"))

@@ -42,7 +42,7 @@ def resolve_paths(
     Call this function within `cache_pipes`.
     """
     directories = [path for path in paths if path and Path(path).is_dir()]
-    contents = {path: _read_or_empty(path) for path in paths if path not in directories}
+    contents = {path: _read_file_or_empty(path) for path in paths if path not in directories}
     plans = [path for path, content in contents.items() if declarations.is_terraform_plan(content)]
     declaring = [
         path
@@ -57,7 +57,9 @@ def resolve_paths(
     search = deployment_search.find_deployments([*directories, *declaring])
     for path in plans:
         search = deployment_search.add_plan(search, files.get_display_name(path), contents[path])
-    handled = {path for path in declaring if _is_handled(path, search, skip_others=skip_others)} | {*plans}
+    handled = {path for path in declaring if _is_deployment_or_template_file(path, search, skip_others=skip_others)} | {
+        *plans
+    }
     for path in declaring:
         if path in handled and Path(path).resolve() not in search.own_files:
             output.info(f"skipped {path}: not part of a release of HashiCorp's Consul chart")
@@ -75,7 +77,7 @@ def resolve_paths(
     return CheckSubjects(remaining, search.deployments, findings, is_empty, search.snapshots)
 
 
-def _read_or_empty(path: str) -> bytes:
+def _read_file_or_empty(path: str) -> bytes:
     """Return a file's content, or empty bytes if it is unreadable. The error is reported later."""
     try:
         return files.read_input(path)
@@ -83,14 +85,15 @@ def _read_or_empty(path: str) -> bytes:
         return b""
 
 
-def _is_handled(path: str, search: "DeploymentSearch", *, skip_others: bool) -> bool:
-    """Return whether a file that the user passed must not be checked as a values file."""
+def _is_deployment_or_template_file(path: str, search: "DeploymentSearch", *, skip_others: bool) -> bool:
+    """Return whether a file is part of a deployment, a Terraform file or, with `skip_others`, a template."""
     if Path(path).resolve() in search.own_files or path.endswith(declarations.TERRAFORM_SUFFIXES):
         return True
     return skip_others and path.endswith(declarations.TEMPLATE_SUFFIXES)
 
 
 def _report_nothing_checked(paths: Sequence[str], search: "DeploymentSearch", *, is_search: bool) -> Finding:
+    """Return a finding that explains why `paths` contain nothing to check."""
     names = ", ".join(map(files.get_display_name, paths))
     if search.has_other_consul_chart:
         message = f"the chart named consul in {names} is not HashiCorp's, so nothing was checked"

@@ -40,7 +40,7 @@ def _split_words(_: click.Context, __: click.Parameter, text: str) -> list[str]:
 
 _words_option = partial(click.option, default="", metavar="TEXT", callback=_split_words)
 _ARGUMENTS = _words_option(
-    "--arguments", help="Extra arguments for `chartgen check`. Shared options also apply to `diff`."
+    "--arguments", help="Extra arguments for `chartgen check`. Options that `diff` accepts also apply to `diff`."
 )
 _DIFF_ARGUMENTS = _words_option("--diff-arguments", help="Extra arguments for `chartgen diff`.")
 _DIFF = click.option(
@@ -138,11 +138,13 @@ def run_on_gitlab(fail_on: str, values: str, diff_arguments: list[str], argument
 
 
 def _fetch_exact_base(commit: str) -> str:
+    """Fetch a commit, and return the --changed-since argument that compares with it instead of a merge base."""
     git.fetch_commit(commit)
     return f"{commit}.."
 
 
 def _fetch_branch_base(branch: str) -> str:
+    """Fetch a branch and its merge base with HEAD, and return the ID of the branch's newest commit."""
     commit = git.fetch_branch(branch)
     git.fetch_merge_base(commit)
     return commit
@@ -150,7 +152,7 @@ def _fetch_branch_base(branch: str) -> str:
 
 def _run_check(arguments: Sequence[str], *options: str, fail_on: str) -> int:
     """Run `chartgen check`, on the current directory unless `arguments` specify paths or charts."""
-    parsed = _parse_arguments(check, arguments)
+    parsed = _parse_raw_arguments(check, arguments)
     paths = [] if any(parsed.get(name) for name in ("paths", *_CHART_OPTIONS)) else ["."]
     end = arguments.index("--") if "--" in arguments else len(arguments)
     options = (*options, f"--fail-on={fail_on}") if fail_on else options
@@ -164,8 +166,8 @@ def _run_diff(
 
     The comment is "" if there is nothing to compare. The step can fail only if the user passed a file or --fail-on.
     """
-    is_requested = bool(values) or _parse_arguments(diff, diff_arguments).get("fail_on", "never") != "never"
-    if not is_requested and not _has_charts():
+    is_requested = bool(values) or _parse_raw_arguments(diff, diff_arguments).get("fail_on", "never") != "never"
+    if not is_requested and not _has_project_charts():
         return SUCCESS, ""
     arguments = [*_select_shared_options(check_arguments, for_file=bool(values)), *diff_arguments]
     with tempfile.TemporaryDirectory() as directory:
@@ -184,7 +186,8 @@ def _run_diff(
     return code if is_requested else SUCCESS, text
 
 
-def _has_charts() -> bool:
+def _has_project_charts() -> bool:
+    """Return whether chartgen.yaml lists charts. An invalid file counts as listing charts."""
     try:
         return project.has_build_file() and project.load_build_file().has_charts
     except Rejected:
@@ -193,8 +196,8 @@ def _has_charts() -> bool:
 
 
 def _select_shared_options(check_arguments: Sequence[str], *, for_file: bool) -> list[str]:
-    """Return the options of `check` that apply to `diff`, so that both see the same values and target."""
-    parsed = _parse_arguments(check, check_arguments)
+    """Return the `check` arguments that `diff` also accepts, so that both commands use the same values and target."""
+    parsed = _parse_raw_arguments(check, check_arguments)
     shared = {flag for parameter in diff.params for flag in parameter.opts}.difference(_CHECK_ONLY)
     # a file is merged with other values, and charts are selected by name
     excluded = _CHART_OPTIONS if for_file else _VALUES_OPTIONS
@@ -210,7 +213,7 @@ def _select_shared_options(check_arguments: Sequence[str], *, for_file: bool) ->
     return words
 
 
-def _parse_arguments(command: click.Command, arguments: Sequence[str]) -> dict[str, Any]:
+def _parse_raw_arguments(command: click.Command, arguments: Sequence[str]) -> dict[str, Any]:
     """Return a command line's raw values by parameter name, without validating them."""
     context = click.Context(command, resilient_parsing=True)
     values, _, _ = command.make_parser(context).parse_args([*arguments])

@@ -130,5 +130,5 @@ def run(arguments: Sequence[str]) -> int:
 
 
 def _suggest_equivalent(kind: str, word: str) -> str:
-    """Return chartgen's equivalent of another tool's command or option as advice, or "" if there is none."""
+    """Return a hint that names chartgen's equivalent of another tool's command or option, or "" if there is none."""
     return str(bundle.load_table("words")[kind].get(word, ""))

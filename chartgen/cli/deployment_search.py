@@ -48,7 +48,7 @@ def find_deployments(paths: Sequence[str]) -> DeploymentSearch:
     for _, discovery in snapshots:
         deployments += [deployment for deployment in discovery.deployments if any(map(is_wanted, deployment.files))]
         findings += [finding for finding in discovery.findings if any(is_wanted(span.source) for span in finding.spans)]
-        classifications |= _classify_files(discovery)
+        classifications |= _classify_release_files(discovery)
     own_files = frozenset(Path(name).resolve() for deployment in deployments for name in deployment.files)
     has_other_chart = not deployments and any(map(charts.has_other_consul_chart, repositories))
     return DeploymentSearch(deployments, findings, own_files, classifications, has_other_chart, snapshots)
@@ -62,7 +62,9 @@ def add_plan(search: DeploymentSearch, name: str, content: bytes) -> DeploymentS
     text = content.decode(files.detect_encoding(content), errors="replace").removeprefix("\ufeff")
     if (plan := read_plan(Repository(), name, text)) is None:
         hint = "save a plan with `terraform plan -out FILE`, and pass the output of `terraform show -json FILE`"
-        error = Finding("nothing-checked", f"{name} is not a complete plan", spans=(Span(name, 0, 0),), hint=hint)
+        error = Finding(
+            "nothing-checked", f"{name} is not a complete Terraform plan", spans=(Span(name, 0, 0),), hint=hint
+        )
         plan = Discovery(findings=(error,))
     return search._replace(
         deployments=(*search.deployments, *plan.deployments), findings=(*search.findings, *plan.findings)
@@ -70,7 +72,7 @@ def add_plan(search: DeploymentSearch, name: str, content: bytes) -> DeploymentS
 
 
 def _open_repositories(paths: Sequence[str]) -> list[Repository]:
-    """Return the repositories that contain the paths, omitting a plain directory inside another result."""
+    """Return the git repository or plain directory of each path, omitting plain directories nested in the others."""
     directories: dict[Path, Path] = {}
     for path in map(Path, paths):
         directory = path if path.is_dir() else path.parent
@@ -82,7 +84,8 @@ def _open_repositories(paths: Sequence[str]) -> list[Repository]:
     ]
 
 
-def _classify_files(discovery: Discovery) -> Iterator[tuple[Path, FileClassification]]:
+def _classify_release_files(discovery: Discovery) -> Iterator[tuple[Path, FileClassification]]:
+    """Yield each file that a Helm release refers to, classified as Consul values, other values or a declaration."""
     for name in discovery.foreign_files:
         yield Path(name).resolve(), FileClassification("other", "the values of another chart's release")
     for deployment in discovery.deployments:

@@ -103,7 +103,7 @@ def diff(
         if changed_since is not None and old is None:
             if inputs != ValuesArguments():
                 raise click.UsageError(
-                    "With --changed-since, -f and --set require a FILE; charts in chartgen.yaml have their own values."
+                    "With --changed-since, -f and --set require a FILE; they do not apply to charts in chartgen.yaml."
                 )
             format_details = partial(_format_chart_details, output, objects, spelling=spelling)
             return diff_changed_charts.compare_charts(
@@ -118,9 +118,9 @@ def diff(
             old_state, new_state = _load_chart_states(builds, build_file.selection)
             gaps: list[Finding] = []
         else:
-            old, new = _validate_states(old, new, inputs, has_revision=changed_since is not None)
+            old, new = _resolve_state_arguments(old, new, inputs, has_revision=changed_since is not None)
             options = Options(**compiling._asdict(), selection=build_file.selection, transforms=adjustments.load())
-            options = options.with_candidates(target_flags, *_inspect_states(old, new, inputs, build_file))
+            options = options.with_candidates(target_flags, *_iter_target_candidates(old, new, inputs, build_file))
             if changed_since is not None:
                 old_state, new_state, gaps = diff_changed_file.read_states(
                     new, changed_since, inputs, adjustments, options
@@ -166,7 +166,7 @@ def _comment_on_errors(output: Output) -> Iterator[None]:
         raise
 
 
-def _validate_states(
+def _resolve_state_arguments(
     old: str | None, new: str | None, inputs: ValuesArguments, *, has_revision: bool
 ) -> tuple[str, str]:
     """Return the OLD and NEW arguments, or FILE twice with --changed-since. Raise UsageError if they are invalid."""
@@ -207,7 +207,9 @@ def _list_build_options(adjustments: common.TransformFlags, options: Options) ->
     return tuple(word for flag, argument in pairs if argument for word in (flag, argument))
 
 
-def _inspect_states(old: str, new: str, inputs: ValuesArguments, build_file: BuildFile) -> Iterator[TargetCandidate]:
+def _iter_target_candidates(
+    old: str, new: str, inputs: ValuesArguments, build_file: BuildFile
+) -> Iterator[TargetCandidate]:
     """Yield the target candidates from both states and from chartgen.yaml."""
     yield from (*comparison.inspect_state(old), *comparison.inspect_state(new))
     finder = TargetFinder(build_file)
@@ -263,6 +265,7 @@ def _print_difference(
     *,
     spelling: bool,
 ) -> None:
+    """Print the upgrade diff and the findings of both states in the selected output format."""
     findings = tuple(
         dict.fromkeys((*gaps, *old_state.findings, *new_state.findings, *check_install_values(old_state, new_state)))
     )
@@ -277,10 +280,10 @@ def _print_difference(
     if output.format == "markdown":
         output.write(comment.format_comment(result, spelling=spelling, findings=findings))
     else:
-        output.write(_format_text(output, objects, result, spelling=spelling))
+        output.write(_format_text_diff(output, objects, result, spelling=spelling))
 
 
-def _format_text(output: Output, objects: Sequence[str], result: UpgradeDiff, *, spelling: bool) -> str:
+def _format_text_diff(output: Output, objects: Sequence[str], result: UpgradeDiff, *, spelling: bool) -> str:
     use_color, width = output.is_color_enabled(), output.get_width()
     return format_diff(
         result, details=output.verbose, objects=objects, spelling=spelling, use_color=use_color, width=width
@@ -296,4 +299,6 @@ def _format_chart_details(output: Output, objects: Sequence[str], result: Upgrad
         return difference.serialize_diff(result)
     if output.format == "markdown":
         return comment.format_comment(result, spelling=spelling)
-    return _format_text(output, objects, result, spelling=spelling) if output.verbose or objects or spelling else None
+    return (
+        _format_text_diff(output, objects, result, spelling=spelling) if output.verbose or objects or spelling else None
+    )

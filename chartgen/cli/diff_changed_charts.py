@@ -55,10 +55,10 @@ def compare_charts(
     comparer = _RevisionComparer(
         revision, groups.abbreviate_revision(since), build_file.selection, changes.old_errors, format_details
     )
-    charts = [*comparer.compare_each([pair for pair in changes.changed if pair.new.name in selected_names])]
+    charts = [*comparer.compare_pairs([pair for pair in changes.changed if pair.new.name in selected_names])]
     charts += [ChartChange(old.name, "removed", "loses-data") for old in changes.removed if old.name in selected_names]
     findings = [*warnings, *current.findings, *comparer.list_errors()]
-    _print_charts(charts, findings, since, output)
+    _print_chart_changes(charts, findings, since, output)
     report_fleet_targets(comparer.targets, output)
 
     if has_errors(current.findings) or any(chart.what == "wrong" for chart in charts):
@@ -70,7 +70,7 @@ def compare_charts(
 
 
 class _RevisionComparer:
-    """A comparer of charts with a git revision. To limit memory use, it keeps only the printed summaries."""
+    """Compares charts with their state at a git revision, keeping only summaries to limit memory use."""
 
     def __init__(
         self,
@@ -87,9 +87,10 @@ class _RevisionComparer:
         self._failures: list[BuildResult] = []
         self.targets: dict[str, Target] = {}
 
-    def compare_each(self, pairs: Sequence[ChangedChart]) -> Iterator[ChartChange]:
+    def compare_pairs(self, pairs: Sequence[ChangedChart]) -> Iterator[ChartChange]:
+        """Yield a summary of the change between each pair of old and new charts."""
         for pair in pairs:
-            yield self._compare(apply_flags(pair.new), pair.old)
+            yield self._compare_chart(apply_flags(pair.new), pair.old)
             # Jinja macros form reference cycles, and automatic garbage collection rarely runs
             gc.collect(0)
 
@@ -98,7 +99,8 @@ class _RevisionComparer:
         build_file_errors = [gate.report_old_error(error, self._since) for error in self._old_errors]
         return [*build_file_errors, *fleet.merge_findings(self._failures)]
 
-    def _compare(self, build: Build, old: Build | None) -> ChartChange:
+    def _compare_chart(self, build: Build, old: Build | None) -> ChartChange:
+        """Summarize how a chart differs from `old`, its build at the revision. Compile errors are recorded."""
         try:
             new_state = compile_state(
                 self._revision_targets.prepare_new_build(build, old), self._files, self._selection
@@ -110,7 +112,7 @@ class _RevisionComparer:
         if old is None:
             return ChartChange(build.name, "unknown" if self._old_errors else "new")
         try:
-            old_state = self._compile_old(old, build)
+            old_state = self._compile_old_chart(old, build)
         except Rejected as rejected:
             self._record_old_errors(build, gate.select_errors(rejected.diagnostics))
             return ChartChange(build.name, "unknown")
@@ -120,7 +122,7 @@ class _RevisionComparer:
         chart = chart._replace(details=self._format_details(difference))
         return chart if old.name == build.name else chart._replace(what="new", is_changed=True, old_name=old.name)
 
-    def _compile_old(self, old: Build, new: Build) -> ReleaseState:
+    def _compile_old_chart(self, old: Build, new: Build) -> ReleaseState:
         """Compile a chart from the revision's files. Raise `Rejected` if it fails even in lenient mode."""
         # flags apply to both sides, but --consul must not hide the Consul version that the old chart is known to have
         old = apply_flags(old)._replace(consul=old.consul, candidates=())
@@ -143,7 +145,10 @@ class _RevisionComparer:
         self._failures.append(BuildResult(build, tuple(findings)))
 
 
-def _print_charts(charts: Sequence[ChartChange], findings: Sequence[Finding], since: str, output: Output) -> None:
+def _print_chart_changes(
+    charts: Sequence[ChartChange], findings: Sequence[Finding], since: str, output: Output
+) -> None:
+    """Print the changed charts and the findings in the selected output format."""
     if output.format == "json":
         output.write_json(findings, charts=groups.serialize_charts(charts))
         return
@@ -152,13 +157,13 @@ def _print_charts(charts: Sequence[ChartChange], findings: Sequence[Finding], si
         output.write(groups.format_groups_comment(charts, findings, since))
     elif charts:
         details = [f"\n{first.name}\n{first.details}" for first, *_ in groups.group_charts(charts) if first.details]
-        output.write(_format_table(charts) + "".join(details))
+        output.write(_format_impact_table(charts) + "".join(details))
     else:
         output.write("No chart was compared.\n" if has_errors(findings) else f"No chart has changed since {since}.\n")
 
 
-def _format_table(charts: Sequence[ChartChange]) -> str:
-    """Format a row for each group of charts, with long cells wrapped."""
+def _format_impact_table(charts: Sequence[ChartChange]) -> str:
+    """Format a table of each chart group's impact, changed values and version bump, wrapping long cells."""
     lines: list[Sequence[str]] = []
     for *cells, version in groups.iter_table_rows(charts):
         wrapped = [

@@ -34,7 +34,7 @@ def read_states(
     new = diff.load_state(state, inputs, options, target, with_causes=True)
     gaps = [*gate.check_comparable(new, diff.list_state_paths(state))]
 
-    state, inputs, adjustments = _make_relative(state, inputs, adjustments)
+    state, inputs, adjustments = _make_paths_relative(state, inputs, adjustments)
     state_files = diff.list_state_paths(state)
     old_paths = _find_old_paths(revision, _iter_input_paths(state_files, inputs, adjustments))
     if all(old_paths.get(path, "") is None for path in state_files):
@@ -50,7 +50,9 @@ def read_states(
         with revision.check_out(old_paths, empty=placeholders):
             lenient = options._replace(strict=False, transforms=adjustments.load())
             old = diff.load_state(state, inputs, lenient, target, with_causes=True)
-            old = replace(old, name=_name_old_state(new.name, state_files, old_paths, has_base=bool(inputs.files)))
+            old = replace(
+                old, name=_format_old_state_name(new.name, state_files, old_paths, has_base=bool(inputs.files))
+            )
             # the files in the working tree hold the new values
             old = replace(diff.summarize_old_errors(old, is_strict=options.strict), input_options=None)
             gaps += gate.check_comparable(old, state_files)
@@ -59,19 +61,19 @@ def read_states(
             [gate.report_old_error(error, label) for error in gate.select_errors(rejected.diagnostics)]
         ) from None
     if is_new:
-        hint = "if it was renamed, commit the rename separately; for a first installation, omit --fail-on"
+        hint = "if the file was renamed, commit the rename separately; for a first installation, omit --fail-on"
         gaps.append(Finding("cannot-compare", f"cannot compare: {new.name} did not exist at {label}", hint=hint))
         warnings.append(Finding("no-release", f"comparing with {old.name}", hint=""))
-    if uncovered := _find_uncovered_change(revision, [*_iter_input_paths(state_files, inputs, adjustments)]):
+    if uncovered := _find_other_changed_input(revision, [*_iter_input_paths(state_files, inputs, adjustments)]):
         message = f"{uncovered} has changed since {label}, and comparing one file does not cover that change"
-        hint = f"omit the file to compare the charts in {FILE}"
+        hint = f"omit the FILE argument to compare the charts in {FILE}"
         gaps.append(Finding("cannot-compare", f"cannot compare: {message}", hint=hint))
         warnings.append(Finding("cannot-compare", message, "unwise", hint=hint))
     return replace(old, findings=(*warnings, *old.findings)), new, gaps
 
 
-def _find_uncovered_change(revision: Revision, compared: list[str]) -> str:
-    """Return a changed file that the charts of the compared files also read, or "" if there is none."""
+def _find_other_changed_input(revision: Revision, compared: list[str]) -> str:
+    """Return chartgen.yaml or another input of the compared files' charts if it has changed, and otherwise ""."""
     if _has_build_file_changed(revision):
         return FILE
     paths = set(map(os.path.normpath, compared))
@@ -105,7 +107,7 @@ def _iter_input_paths(state_files: list[str], inputs: ValuesArguments, adjustmen
             yield from (assignment.partition("=")[2] for assignment in text.split(","))
 
 
-def _make_relative(
+def _make_paths_relative(
     state: str, inputs: ValuesArguments, adjustments: TransformFlags
 ) -> tuple[str, ValuesArguments, TransformFlags]:
     """Make absolute paths relative, so that they resolve to the checked-out revision and not the working tree."""
@@ -142,7 +144,10 @@ def _find_old_paths(revision: Revision, paths: Iterable[str]) -> dict[str, str |
     return old_paths
 
 
-def _name_old_state(name: str, state_files: list[str], old_paths: Mapping[str, str | None], *, has_base: bool) -> str:
+def _format_old_state_name(
+    name: str, state_files: list[str], old_paths: Mapping[str, str | None], *, has_base: bool
+) -> str:
+    """Return the display name of the state at the revision, such as `values.yaml before`."""
     if not any(path in old_paths for path in state_files):
         return f"{'the other values' if has_base else 'the defaults'} ({name} is new)"
     for path in state_files:

@@ -58,12 +58,12 @@ _VALUES_OPTION = click.option(
 _UNSAFE_FIXES_OPTION = click.option(
     "--unsafe-fixes",
     is_flag=True,
-    help="Also apply fixes that would harm a running release. Use it if the release is not installed yet.",
+    help="Also apply fixes that would harm a running release. Use this flag if the release is not installed yet.",
 )
 
 
 def _resolve_chart_version(_: click.Context, __: click.Parameter, text: str | None) -> str | None:
-    """Return the recorded chart version for the argument of --from."""
+    """Return the official chart version that matches the --from argument. Raise BadParameter if none does."""
     if text is None:
         return None
     if version := chart_versions.find_version(text):
@@ -78,8 +78,8 @@ def _resolve_chart_version(_: click.Context, __: click.Parameter, text: str | No
 _FROM_OPTION = click.option(
     "--from", "since", metavar="CHART_VERSION", callback=_resolve_chart_version,
     help="The deployed version of the official chart, as shown by `helm list`. "
-    "Defaults to the version that the file's deployment pins. Without either, values that any chart version needs "
-    "are kept.",
+    "Defaults to the version that the file's deployment pins. If no version is known, values that any chart version "
+    "needs are kept.",
 )  # fmt: skip
 
 
@@ -118,16 +118,18 @@ def fix(
       chartgen fix .
       chartgen fix --unsafe-fixes values.yaml
     """
-    search = _find_deployments(files)
-    paths = _find_files(files, search, output, skip_others=skip_others, only_diff=only_diff, edits_deployments=True)
-    context = EditContext(paths, others, _read_build_file(output), since, search.deployments)
+    search = _find_edited_deployments(files)
+    paths = _find_editable_files(
+        files, search, output, skip_others=skip_others, only_diff=only_diff, edits_deployments=True
+    )
+    context = EditContext(paths, others, _read_build_file_or_defaults(output), since, search.deployments)
     # -f and chartgen.yaml state how a values file is used, and take precedence over its deployments
     paths = [
         path for path in paths if others or context.is_listed(path) or Path(path).resolve() not in search.own_files
     ]
     options, excluded = Options(chart_version=since), {Path(path).resolve() for path in paths}
     plans = edit_deployments.plan_fixes(search.snapshots, files, options, excluded=excluded, unsafe_fixes=unsafe_fixes)
-    results = [_apply_plan(snapshot, edits, output, only_diff=only_diff) for snapshot, edits in plans]
+    results = [_apply_deployment_edits(snapshot, edits, output, only_diff=only_diff) for snapshot, edits in plans]
     edit = partial(_fix_in_context, fixes.fix_text, context, unsafe_fixes=unsafe_fixes)
     return _edit_files(paths, edit, output, only_diff=only_diff, alone=not others, earlier=results)
 
@@ -156,9 +158,9 @@ def migrate(
       chartgen migrate --from 0.49.8 values.yaml
       chartgen migrate --from 1.4.10 -f base.yaml production.yaml
     """
-    search = _find_deployments(files)
-    paths = _find_files(files, search, output, skip_others=skip_others, only_diff=only_diff)
-    context = EditContext(paths, others, _read_build_file(output), since, search.deployments)
+    search = _find_edited_deployments(files)
+    paths = _find_editable_files(files, search, output, skip_others=skip_others, only_diff=only_diff)
+    context = EditContext(paths, others, _read_build_file_or_defaults(output), since, search.deployments)
     pinned = {} if since else {path: version for path in paths if (version := context.find_chart_version(path))}
     for path, version in pinned.items():
         output.info(f"{path}: converting from chart {version}, which its deployment pins")
@@ -196,9 +198,9 @@ def tidy(
       chartgen tidy -f base.yaml production.yaml
     """
     sources = read_sources(below)
-    search = _find_deployments(files)
-    paths = _find_files(files, search, output, skip_others=skip_others, only_diff=only_diff)
-    context = EditContext(paths, (), _read_build_file(output), since, search.deployments)
+    search = _find_edited_deployments(files)
+    paths = _find_editable_files(files, search, output, skip_others=skip_others, only_diff=only_diff)
+    context = EditContext(paths, (), _read_build_file_or_defaults(output), since, search.deployments)
 
     def edit(text: str, name: str) -> EditResult:
         overrides = () if below else context.list_overrides(name)
@@ -210,7 +212,7 @@ def tidy(
 
 
 def suggest_fix(findings: Sequence[Finding], snapshots: Sequence[Snapshot] = ()) -> str:
-    """Return a sentence on how many findings `chartgen fix` would correct, or "" if it would correct none."""
+    """Return the `chartgen fix` command and the number of findings it would correct, or "" if there are none."""
     fixable = {
         (finding.spans[0].source, finding.code, finding.path)
         for finding in flatten_findings(findings)
@@ -219,7 +221,7 @@ def suggest_fix(findings: Sequence[Finding], snapshots: Sequence[Snapshot] = ())
     paths = sorted(
         {file for file, _, _ in fixable if Path(file).is_file() and not classify.is_chart_defaults_file(Path(file))}
     )
-    context = EditContext(paths, (), _read_build_file(Output(quiet=True)))
+    context = EditContext(paths, (), _read_build_file_or_defaults(Output(quiet=True)))
     edit = partial(_fix_in_context, fixes.fix_text, context, unsafe_fixes=False)
     corrected = [finding.spans[0].source for finding in edit_deployments.list_fixed(snapshots, paths)]
     for file in paths:
@@ -232,7 +234,7 @@ def suggest_fix(findings: Sequence[Finding], snapshots: Sequence[Snapshot] = ())
     return f"To fix {len(corrected)} of them, run:\n  {command}" if corrected else ""
 
 
-def _read_build_file(output: Output) -> BuildFile:
+def _read_build_file_or_defaults(output: Output) -> BuildFile:
     """Load chartgen.yaml, falling back to the defaults with a warning if it is invalid."""
     try:
         return read_build_file()
@@ -244,7 +246,7 @@ def _read_build_file(output: Output) -> BuildFile:
 def _fix_in_context(
     fix_text: Callable[..., EditResult], context: EditContext, text: str, file: str, *, unsafe_fixes: bool
 ) -> EditResult:
-    """Fix or migrate a file's text, taking its other values files and its releases into account."""
+    """Fix or migrate a file's text, considering the values files merged with it and the releases that use it."""
     others, overrides = context.read_others(file), context.list_overrides(file)
     releases = () if unsafe_fixes else context.list_releases(file)
     since = context.find_chart_version(file)
@@ -252,14 +254,15 @@ def _fix_in_context(
         return fix_text(text, file, others=others, since=since, set_elsewhere=overrides, releases=releases)
 
 
-def _find_deployments(files: Sequence[str]) -> DeploymentSearch:
+def _find_edited_deployments(files: Sequence[str]) -> DeploymentSearch:
+    """Find the deployments that use `files`. Raise UsageError if `-` is combined with other files."""
     if "-" in files and len(files) > 1:
         raise click.UsageError("- (standard input) cannot be combined with other files.")
     paths = [Path(file) for file in files if file != "-" and not is_pipe(file)]
     return find_deployments([str(path) for path in paths if path.is_dir() or is_project_directory(path.parent)])
 
 
-def _find_files(
+def _find_editable_files(
     files: Sequence[str],
     search: DeploymentSearch,
     output: Output,
@@ -268,7 +271,7 @@ def _find_files(
     only_diff: bool,
     edits_deployments: bool = False,
 ) -> Sequence[str]:
-    """Return the plain values files to edit, replacing each directory with those in it."""
+    """Return the plain values files to edit, expanding each directory into its values files."""
     # the deployments' declarations and templates are edited separately, so they are not reported as skipped
     separate = [file for file in files if edits_deployments and Path(file).resolve() in search.own_files]
     others = [file for file in files if file not in separate or not edit_deployments.explain_not_plain(file, search)]
@@ -288,11 +291,15 @@ def _find_files(
     return paths
 
 
-def _apply_plan(snapshot: Snapshot, edits: DeploymentEdits, output: Output, *, only_diff: bool) -> DeploymentEdits:
+def _apply_deployment_edits(
+    snapshot: Snapshot, edits: DeploymentEdits, output: Output, *, only_diff: bool
+) -> DeploymentEdits:
     """Write the edits of a repository's deployments, and print the changes and the remaining findings."""
     edit_deployments.write_edits(snapshot, edits, output, only_diff=only_diff)
     for finding in edits.fixed:
-        output.info(f"{finding.spans[0].source}: {'would fix' if only_diff else 'fixed'}: {_describe_change(finding)}")
+        output.info(
+            f"{finding.spans[0].source}: {'would fix' if only_diff else 'fixed'}: {_describe_applied_fix(finding)}"
+        )
     output.warn(edits.remaining)
     for line in edit_deployments.describe_manual_fixes(edits):
         output.info(line)
@@ -308,7 +315,10 @@ def _edit_files(
     alone: bool,
     earlier: Sequence[DeploymentEdits] = (),
 ) -> int:
-    """Edit files, print the changes and the remaining findings, and return the exit code, which counts `earlier`."""
+    """Edit files, print the changes and the remaining findings, and return the exit code.
+
+    `earlier` holds the deployment edits that were already made. They count toward the totals and the exit code.
+    """
     unreadable: list[Finding] = []
     all_fixed = [finding for edits in earlier for finding in edits.fixed]
     all_remaining = [finding for edits in earlier for finding in edits.remaining if finding.code != fixes.UNSAFE_FIX]
@@ -320,7 +330,7 @@ def _edit_files(
             continue
         prefix = f"{file}: " if len(paths) > 1 else ""
         for finding in fixed:
-            output.info(f"{prefix}{'would fix' if only_diff else 'fixed'}: {_describe_change(finding)}")
+            output.info(f"{prefix}{'would fix' if only_diff else 'fixed'}: {_describe_applied_fix(finding)}")
         output.warn(remaining)
         all_fixed += fixed
         all_remaining += [finding for finding in remaining if finding.code not in (fixes.UNSAFE_FIX, "upgrade-step")]
@@ -335,7 +345,7 @@ def _edit_files(
     return int(has_errors(all_remaining) or (only_diff and bool(all_fixed)))
 
 
-def _describe_change(finding: Finding) -> str:
+def _describe_applied_fix(finding: Finding) -> str:
     """Describe the edit that resolved a finding."""
     if finding.fix is None:
         return finding.message
@@ -414,5 +424,6 @@ def _edit_subcharts(
 
 
 def _check_subcharts(text: str, name: str) -> list[Finding]:
+    """Return the findings for each Consul subchart's values in a parent chart's values file."""
     subcharts = parent_values.split_by_subchart(LoadedValues((source.read_text(text, name),)))
     return [finding for values in subcharts for finding in pipeline.check(values, Options()).findings]

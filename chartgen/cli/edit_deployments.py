@@ -1,4 +1,4 @@
-"""The part of `fix`, `migrate` and `tidy` that knows about deployments."""
+"""Support for deployments in `fix`, `migrate` and `tidy`: plans and writes edits to their files."""
 
 import codecs
 from collections.abc import Collection, Iterator, Mapping, Sequence
@@ -35,6 +35,7 @@ def explain_not_plain(path: str, search: DeploymentSearch) -> str:
 
 
 def _is_values_file(name: str, deployment: Deployment) -> bool:
+    """Return whether a deployment uses the file `name` as plain values, rather than as a template or declaration."""
     sources = [layer.source for layer in deployment.layers if layer.source.name == name]
     if deployment.tool in ("umbrella", "vendored"):
         return bool(sources) and name != deployment.span.source
@@ -49,7 +50,7 @@ def plan_fixes(
     excluded: Collection[Path] = (),
     unsafe_fixes: bool = False,
 ) -> Iterator[tuple[Snapshot, DeploymentEdits]]:
-    """Yield each repository and its edits, which are limited to the files at or under `paths` that are not excluded."""
+    """Yield each repository with the fixes for its deployment files under `paths`, skipping `excluded` files."""
     wanted = {Path(path).resolve() for path in paths}
     for snapshot in snapshots:
         real_paths = {name: Path(name).resolve() for found in snapshot.discovery.deployments for name in found.files}
@@ -59,22 +60,25 @@ def plan_fixes(
             if path not in excluded and not wanted.isdisjoint((path, *path.parents))
         }
         if files:
-            read_only = {**shared_text.find_read_only_files(snapshot), **_find_mixed_files(snapshot, files)}
+            read_only = {
+                **shared_text.find_read_only_files(snapshot),
+                **_find_files_with_unsafe_encoding(snapshot, files),
+            }
             fixer = DeploymentFixer(files, options, read_only)
             yield snapshot, fixer.fix_all(snapshot.narrow(files), unsafe_fixes=unsafe_fixes)
 
 
-def _find_mixed_files(snapshot: Snapshot, files: Collection[str]) -> Mapping[str, str]:
-    """Return the files that would change in other places than the edit if they were written again."""
+def _find_files_with_unsafe_encoding(snapshot: Snapshot, files: Collection[str]) -> Mapping[str, str]:
+    """Map each file that has mixed line endings or is not UTF-8 to the reason why it cannot be edited."""
     texts = {name: text for name in files if (text := snapshot.repository.read_text(name)) is not None}
     return {
         name: "the file has mixed line endings or is not UTF-8"
         for name, text in texts.items()
-        if _encode_like(name, text) != Path(name).read_bytes()
+        if _encode_like_file(name, text) != Path(name).read_bytes()
     }
 
 
-def _encode_like(name: str, text: str) -> bytes:
+def _encode_like_file(name: str, text: str) -> bytes:
     """Encode text with the line endings and the byte order mark of an existing file."""
     old = Path(name).read_bytes()
     new = (text.replace("\n", "\r\n") if b"\r\n" in old else text).encode()
@@ -91,7 +95,7 @@ def write_edits(before: Snapshot, edits: DeploymentEdits, output: Output, *, onl
             # without context lines, which may hold values that only the deployment tool knows to be sensitive
             output.write(fix.format_unified_diff(old, new, name, context=0 if secrets else 3))
             if not only_diff:
-                write_file(name, _encode_like(name, new))
+                write_file(name, _encode_like_file(name, new))
 
 
 def describe_manual_fixes(edits: DeploymentEdits) -> Iterator[str]:
@@ -101,5 +105,5 @@ def describe_manual_fixes(edits: DeploymentEdits) -> Iterator[str]:
 
 
 def list_fixed(snapshots: Sequence[Snapshot], paths: Sequence[str]) -> list[Finding]:
-    """Return the findings that `fix` corrects in the deployments' files among `paths`."""
+    """Return the findings that `chartgen fix` would correct in the deployment files under `paths`."""
     return [finding for _, edits in plan_fixes(snapshots, paths, Options()) for finding in edits.fixed]

@@ -38,7 +38,7 @@ def can_have_write_access(head_repository: str) -> bool:
 
 
 def annotate(level: str, message: str) -> None:
-    """Show a message on the page of the workflow run."""
+    """Print a workflow command that shows `message` as an annotation on the workflow run."""
     print(f"::{level} title=chartgen::{replace_nonprintable(' '.join(message.split())).replace('%', '%25')}")
 
 
@@ -55,7 +55,7 @@ def publish_comment(number: str, text: str, key: Sequence[str]) -> None:
     digest = hashlib.sha256(json.dumps(key).encode()).hexdigest()[:6]
     marker = f"{_MARKER}<!-- {digest} -->\n"
     issues = f"repos/{os.environ.get('GITHUB_REPOSITORY', '{owner}/{repo}')}/issues"
-    response = _call_api("--paginate", f"{issues}/{number}/comments", "--jq", ".[] | {id, body, user} | @json")
+    response = _call_github_api("--paginate", f"{issues}/{number}/comments", "--jq", ".[] | {id, body, user} | @json")
     comments = [json.loads(line) for line in response.split("\n") if line]
     existing = next(
         (comment for comment in comments if comment["body"].startswith(marker) and _is_own_comment(comment)), None
@@ -66,7 +66,7 @@ def publish_comment(number: str, text: str, key: Sequence[str]) -> None:
     with tempfile.NamedTemporaryFile("w", encoding="utf-8") as body:
         body.write(marker + text)
         body.flush()
-        _call_api("--silent", "--method", method, path, "--field", f"body=@{body.name}")
+        _call_github_api("--silent", "--method", method, path, "--field", f"body=@{body.name}")
 
 
 def _is_own_comment(comment: dict[str, Any]) -> bool:
@@ -75,11 +75,12 @@ def _is_own_comment(comment: dict[str, Any]) -> bool:
     A job or app token has no user, so any bot's comment counts.
     """
     with suppress(ApiError):
-        return bool(comment["user"]["login"] == _call_api("user", "--jq", ".login").strip())
+        return bool(comment["user"]["login"] == _call_github_api("user", "--jq", ".login").strip())
     return bool(comment["user"]["type"] == "Bot")
 
 
-def _call_api(*arguments: str) -> str:
+def _call_github_api(*arguments: str) -> str:
+    """Run `gh api` and return its output. Raise ApiError if the request fails or `gh` is not installed."""
     try:
         result = subprocess.run(["gh", "api", *arguments], capture_output=True, encoding="utf-8", check=False)
     except FileNotFoundError:

@@ -12,6 +12,7 @@ from chartgen.version import __version__
 
 
 def _complete_command(ctx: click.Context, _: click.Parameter, incomplete: str) -> list[str]:
+    """Complete the name of a command or subcommand for `chartgen help`."""
     command: click.Command | None = ctx.find_root().command
     for name in ctx.params.get("command") or ():
         command = command.get_command(ctx, name) if isinstance(command, click.Group) else None

@@ -54,6 +54,7 @@ def images(chart_input: ChartInput, output: Output, kube_version: str | None, st
 
 
 def _print_images(state: ReleaseState, used_images: Sequence[Image], output: Output) -> None:
+    """Print the images and the findings in the selected output format."""
     # for values, validation has already reported floating tags
     findings = state.findings
     if state.kind != "values":
@@ -71,6 +72,7 @@ def _print_images(state: ReleaseState, used_images: Sequence[Image], output: Out
 
 
 def _format_sbom(state: ReleaseState, used_images: Sequence[Image]) -> str:
+    """Return the images as a CycloneDX SBOM. Raise UsageError if the `sbom` extra is not installed."""
     try:
         from chartgen.chart import sbom
     except ModuleNotFoundError as error:
@@ -93,6 +95,7 @@ def _format_image(image: Image) -> str:
 
 
 def _serialize_image(image: Image) -> dict[str, Any]:
+    """Convert an image and its uses to data for `images --format json`."""
     reference = image.reference
     registry, repository, tag, digest = (
         (*reference.qualified_name, reference.tag, reference.digest) if reference is not None else ("",) * 4

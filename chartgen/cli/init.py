@@ -68,7 +68,7 @@ def init(
     if deployment_path is None:
         if deployment or chart_version:
             raise click.UsageError("--deployment and --chart-version apply only with --from.")
-        return _create_starter(file, location, full=full, force=force)
+        return _create_starter_file(file, location, full=full, force=force)
     if full or location or force:
         raise click.UsageError("--from cannot be combined with --full, --schema or --force.")
     # imported lazily: only a conversion needs the compiler and ruamel.yaml
@@ -82,7 +82,8 @@ def init(
     return 0
 
 
-def _create_starter(file: str | None, location: str | None, *, full: bool, force: bool) -> int:
+def _create_starter_file(file: str | None, location: str | None, *, full: bool, force: bool) -> int:
+    """Write or print a starter file, or add the schema comment to an existing file. Return the exit code."""
     output = Output()
     path = Path(file) if file else Path("values.yaml")
     # whether to add the schema comment to an existing file instead of writing a new file

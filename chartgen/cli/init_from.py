@@ -33,7 +33,7 @@ def convert_deployment(path: str, values_file: Path, selector: str | None, chart
         deployment = replace(deployment, chart_version=chart_version, chart_version_span=None)
     plan = plan_adoption(deployment)
     build_file = values_file.with_name(project.FILE)
-    _check_destination(path, values_file, build_file)
+    _require_unused_destination(path, values_file, build_file)
     comments = collect_comments(deployment, search.snapshots[0].repository)
     texts = {
         values_file: files.format_values_file(plan, comments),
@@ -48,6 +48,7 @@ def convert_deployment(path: str, values_file: Path, selector: str | None, chart
 
 
 def _choose_deployment(deployments: Sequence[Deployment], selector: str | None) -> Deployment:
+    """Return the deployment whose number, name or release is `selector`. Raise UsageError unless just one matches."""
     numbered = dict(enumerate(deployments, 1))
     matches = [
         deployment
@@ -62,7 +63,8 @@ def _choose_deployment(deployments: Sequence[Deployment], selector: str | None) 
     raise click.UsageError("\n".join(map(replace_nonprintable, lines)))
 
 
-def _check_destination(path: str, values_file: Path, build_file: Path) -> None:
+def _require_unused_destination(path: str, values_file: Path, build_file: Path) -> None:
+    """Raise UsageError if the two new files have the same path, or would replace a file or join an existing chart."""
     if values_file == build_file:
         raise click.UsageError(f"With --from, FILE is the values file to create. {project.FILE} is created next to it.")
     existing = [
@@ -70,6 +72,6 @@ def _check_destination(path: str, values_file: Path, build_file: Path) -> None:
     ]
     if existing:
         raise click.UsageError(
-            f"{existing[0]} already exists, and --from changes no existing file or chart. Pass a values file in "
+            f"{existing[0]} already exists, and --from never changes an existing file or chart. Pass a values file in "
             f"another directory, as in:\n  chartgen init --from {shlex.quote(path)} consul-chart/values.yaml"
         )

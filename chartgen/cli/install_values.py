@@ -40,10 +40,11 @@ def install_values_option(command: CommandFunction) -> CommandFunction:
 
 
 def _read_install_values(path: str, *, is_gate: bool) -> Mapping[str, Any]:
+    """Read the --install-values file. If `is_gate` (--fail-on is set), raise `Rejected` for an empty pipe."""
     with files.cache_pipes():
         # `helm get values` prints `null` for a release without values, and nothing if it fails
         if is_gate and files.is_pipe(path) and path != os.devnull and not files.read_input(path).strip():
-            hint = f"check the command that produced it; {_WITHOUT_VALUES}"
+            hint = f"check the command that feeds the pipe; {_WITHOUT_VALUES}"
             raise Rejected([Finding("cannot-compare", "cannot compare: --install-values is empty", hint=hint)])
         return merge_sources([source.read_file(path)])
 
@@ -52,19 +53,19 @@ def require_install_values(old: ReleaseState, new: ReleaseState) -> None:
     """Raise `Rejected` if the running release may have install-time values and none were passed."""
     if keys := _list_unknown_keys(old, new):
         message = f"cannot compare: the release's install-time values are unknown ({', '.join(keys)})"
-        raise Rejected([Finding("cannot-compare", message, hint=_format_hint(new))])
+        raise Rejected([Finding("cannot-compare", message, hint=_format_install_values_hint(new))])
 
 
 def check_install_values(old: ReleaseState, new: ReleaseState) -> list[Finding]:
-    """Warn if running manifests are compared with the defaults of install-time values."""
+    """Return a warning if the release's install-time values are unknown, so that their defaults were compared."""
     keys = _list_unknown_keys(old, new)
     if not keys:
         return []
     message = (
         f"the release's install-time values were not compared: {', '.join(keys)}. "
-        "If the release overrides them, the changes and steps shown for them do not apply"
+        "If the release overrides these values, the changes and steps shown for them do not apply"
     )
-    return [Finding("install-values-not-compared", message, hint=_format_hint(new))]
+    return [Finding("install-values-not-compared", message, hint=_format_install_values_hint(new))]
 
 
 def _list_unknown_keys(old: ReleaseState, new: ReleaseState) -> list[str]:
@@ -76,5 +77,5 @@ def _list_unknown_keys(old: ReleaseState, new: ReleaseState) -> list[str]:
     return new.flag_arguments.get("--late", "").split()
 
 
-def _format_hint(new: ReleaseState) -> str:
+def _format_install_values_hint(new: ReleaseState) -> str:
     return f"{_WITHOUT_VALUES}; otherwise pass its values: {format_command_line()} {format_install_values_flag(new.target)}"

@@ -17,7 +17,7 @@ from chartgen.values.inputs import ValuesArguments
 _MAX_DIRECTORIES = 500
 
 
-def _has_top_level_key(file: Path) -> bool:
+def _has_top_level_consul_key(file: Path) -> bool:
     """Return whether a YAML or JSON file mentions a top-level Consul key at the start of a line."""
     if file.suffix not in (".yaml", ".yml", ".json") or not file.is_file():
         return False
@@ -30,7 +30,7 @@ def _has_top_level_key(file: Path) -> bool:
 def find_local_values_files() -> list[str]:
     """Return the Consul values files directly in the current directory."""
     try:
-        if not any(map(_has_top_level_key, Path().iterdir())):
+        if not any(map(_has_top_level_consul_key, Path().iterdir())):
             return []
         # deferred until here: the search also reads subdirectories, and few commands need it
         from chartgen.cli import values_search
@@ -46,13 +46,15 @@ def warn_about_unused_values(inputs: ValuesArguments, output: Output) -> None:
     """Warn if no values file was given but the current directory has a values file or deployments."""
     if files := find_local_values_files() if not inputs.files else []:
         command = format_command_line(extra_arguments=("-f", files[0]))
-        output.info(f"warning: {files[0]} is not used because no values file was given. To use it:\n\n  {command}\n")
+        output.info(
+            f"warning: {files[0]} is not used because no values file was given. To use the file, run:\n\n  {command}\n"
+        )
     elif inputs == ValuesArguments():
         _warn_about_deployments(output)
 
 
 def _warn_about_deployments(output: Output) -> None:
-    """List the deployments under the current directory, whose values the command does not use."""
+    """Warn that the command ignores the deployments under the current directory, if there are any."""
     if not Path(".git").exists() and _has_many_subdirectories(Path()):
         return
     # imported lazily: only a command without any values gets here
@@ -88,6 +90,6 @@ def reject_defaults_as_next_version(inputs: ValuesArguments, output_directory: s
         command = format_command_line(extra_arguments=[argument for file in files for argument in ("-f", file)])
         raise click.UsageError(
             f"No values were given, but {name} {entries[0]['version']} was built from values, and its next version "
-            f"would reset them all. Pass the values:\n\n  {command}\n\n"
+            f"would reset them to the defaults. Pass the values:\n\n  {command}\n\n"
             f"To publish the defaults, pass an empty map:\n\n  echo '{{}}' | {format_command_line(extra_arguments=('-f', '-'))}"
         )

@@ -31,7 +31,7 @@ def bundle_options(**groups: Any) -> Callable[[CommandFunction], CommandFunction
     `bundle_options(choice=Choice)` passes the options that are fields of `Choice` as the single parameter `choice`.
     """
 
-    def decorate(command: CommandFunction) -> CommandFunction:
+    def add_to_command(command: CommandFunction) -> CommandFunction:
         @functools.wraps(command)
         def with_groups(**params: Any) -> int:
             values = {
@@ -41,7 +41,7 @@ def bundle_options(**groups: Any) -> Callable[[CommandFunction], CommandFunction
 
         return with_groups
 
-    return decorate
+    return add_to_command
 
 
 def add_options(command: CommandFunction, *options: Callable[[CommandFunction], CommandFunction]) -> CommandFunction:
@@ -51,13 +51,14 @@ def add_options(command: CommandFunction, *options: Callable[[CommandFunction], 
     return command
 
 
-def _use_consul_version(context: click.Context, _: click.Parameter, release: str | None) -> None:
-    if release is not None and release not in consul_versions.load_supported_versions():
+def _use_consul_version(context: click.Context, _: click.Parameter, version: str | None) -> None:
+    """Activate the --consul version for the rest of the command. Raise BadParameter if it is unsupported."""
+    if version is not None and version not in consul_versions.load_supported_versions():
         choices = ", ".join(map(repr, consul_versions.load_supported_versions()))
         raise click.BadParameter(
-            f"{release!r} is not one of {choices}. {consul_versions.describe_upgrade_path(release)}".rstrip()
+            f"{version!r} is not one of {choices}. {consul_versions.describe_upgrade_path(version)}".rstrip()
         )
-    context.with_resource(consul_versions.use_consul_version(release))
+    context.with_resource(consul_versions.use_consul_version(version))
 
 
 CONSUL = click.option(
@@ -123,7 +124,7 @@ def output_options(
     if there are none. `findings` means that the findings are the command's result.
     """
 
-    def decorate(command: CommandFunction) -> CommandFunction:
+    def add_to_command(command: CommandFunction) -> CommandFunction:
         @functools.wraps(command)
         def with_output(**params: Any) -> int:
             requested = Output(**{field: params.pop(field) for field in Output._fields if field in params})
@@ -156,7 +157,7 @@ def output_options(
             )
         return add_options(with_output, *options)
 
-    return decorate
+    return add_to_command
 
 
 STRICT = click.option(
@@ -241,12 +242,12 @@ PLAIN_HTTP = click.option(
 def _make_name_validator(rule: NameRule) -> Callable[..., str | None]:
     """Return a callback that raises BadParameter for a name that Helm or Kubernetes rejects."""
 
-    def validate(_: click.Context, __: click.Parameter, name: str | None) -> str | None:
+    def validate_name(_: click.Context, __: click.Parameter, name: str | None) -> str | None:
         if name is not None and not rule.is_valid(name):
             raise click.BadParameter(f"a {rule.subject} name must consist of {rule.expected}")
         return name
 
-    return validate
+    return validate_name
 
 
 validate_chart_name = _make_name_validator(names.CHART)
@@ -299,13 +300,14 @@ def read_build_file(select: Iterable[str] = (), ignore: Iterable[str] = ()) -> B
     Raise `Rejected` if the file is invalid, and BadParameter for unknown codes.
     """
     build_file = project.load_build_file() if project.has_build_file() else BuildFile()
-    selected, ignored = _parse_codes(select, "--select"), _parse_codes(ignore, "--ignore")
+    selected, ignored = _parse_finding_codes(select, "--select"), _parse_finding_codes(ignore, "--ignore")
     file_selection = build_file.selection
     selection = Selection(selected or file_selection.select, (*file_selection.ignore, *ignored), file_selection.files)
     return build_file._replace(selection=selection)
 
 
-def _parse_codes(arguments: Iterable[str], option: str) -> tuple[str, ...]:
+def _parse_finding_codes(arguments: Iterable[str], option: str) -> tuple[str, ...]:
+    """Split --select or --ignore arguments into finding codes, adding the current names of renamed codes."""
     codes = [code.strip() for text in arguments for code in text.split(",") if code.strip()]
     known_codes = [*rules.index_finding_kinds()] if codes else []
     for code in [*codes]:

@@ -90,7 +90,7 @@ class Output(NamedTuple):
             sys.stderr.write(self._format_findings(findings, sys.stderr))
 
     def report_rejection(self, findings: Sequence[Finding]) -> None:
-        """Print the findings that prevented a result."""
+        """Print the findings that made a command fail, in the selected output format."""
         if self.format == "json":
             self.write_json(findings)
         else:

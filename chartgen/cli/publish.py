@@ -69,13 +69,13 @@ def push(
                 for build in charts.builds
                 if build.registry
             }
-            return _push_all(uploads, output, charts.findings, without_registry=len(charts.builds) - len(uploads))
+            return _push_charts(uploads, output, charts.findings, without_registry=len(charts.builds) - len(uploads))
     *archives, remote = arguments or ("",)
     if not archives:
         raise click.UsageError("Specify a chart and a registry:\n\n  chartgen push CHART oci://HOST/NAME")
     if len(archives) > 1:
         push_one = partial(registry.push, remote=remote, plain_http=plain_http, key=signing_key)
-        return _push_all({archive: partial(push_one, archive) for archive in archives}, output)
+        return _push_charts({archive: partial(push_one, archive) for archive in archives}, output)
     pushed = registry.push(archives[0], remote, plain_http=plain_http, key=signing_key)
     if output.format == "json":
         output.write_json((), pushed=_serialize_push_result(pushed))
@@ -89,7 +89,7 @@ def push(
     return SUCCESS
 
 
-def _push_all(
+def _push_charts(
     uploads: Mapping[str, Callable[[], PushResult]],
     output: Output,
     initial_findings: Sequence[Finding] = (),

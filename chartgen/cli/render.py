@@ -100,7 +100,7 @@ def _write_manifests(manifests: Sequence[tuple[str, str]], directory: Path) -> l
     for file, text in manifests:
         texts[file] = texts.get(file, "") + f"---\n# {file}\n{text}"
     for file in texts:
-        if (directory / file).is_file() and not _is_rendered(directory / file, file):
+        if (directory / file).is_file() and not _is_rendered_manifest(directory / file, file):
             problem = "was not replaced because `chartgen render` did not write it. Choose another --output-dir"
             raise FileExistsError(errno.ENOTEMPTY, problem, str(directory / file))
     for file, text in texts.items():
@@ -109,7 +109,7 @@ def _write_manifests(manifests: Sequence[tuple[str, str]], directory: Path) -> l
     return [(directory / file).as_posix() for file in texts]
 
 
-def _is_rendered(path: Path, template: str) -> bool:
+def _is_rendered_manifest(path: Path, template: str) -> bool:
     """Return whether a file is empty, or has the header that `render` or `helm template` writes."""
     head = path.read_text("utf-8", errors="replace").splitlines()[:2]
     return not head or (head[0] == "---" and head[-1].startswith("# ") and head[-1].endswith(template))

@@ -1,4 +1,4 @@
-"""Turn SIGTERM into an exception, and keep Python from discarding it or a KeyboardInterrupt."""
+"""Turn SIGTERM into an exception, and make sure that Python never discards SIGTERM or SIGINT."""
 
 import signal
 import sys
@@ -17,7 +17,7 @@ class Terminated(SystemExit):
 def install_handlers() -> None:
     """Raise `Terminated` on SIGTERM, and make sure that SIGTERM and SIGINT always stop the program."""
     sys.unraisablehook = _resend_discarded_signal
-    signal.signal(signal.SIGTERM, _terminate)
+    signal.signal(signal.SIGTERM, _raise_terminated)
 
 
 @contextmanager
@@ -34,7 +34,7 @@ def unwrap_interrupts() -> Iterator[None]:
         raise
 
 
-def _terminate(*_: Any) -> NoReturn:
+def _raise_terminated(*_: Any) -> NoReturn:
     raise Terminated(TERMINATED)
 
 

@@ -27,7 +27,7 @@ _SHOW_SECRETS_HINT = "pass --show-secrets to print the secrets, or write the val
 @STRICT
 @click.option("--provenance", is_flag=True, help="Show which file and line, flag or default sets each value.")
 @click.option("--changed", is_flag=True, help="Show only values that differ from the defaults.")
-@click.option("--show-secrets", is_flag=True, help="Print secrets instead of their length.")
+@click.option("--show-secrets", is_flag=True, help="Print secrets instead of redacting them.")
 @output_options(("text", "json"), to_file=True)
 def values(
     chart_input: ChartInput, output: Output, strict: bool, provenance: bool, changed: bool, show_secrets: bool

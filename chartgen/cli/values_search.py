@@ -58,7 +58,7 @@ def find_values_files(
     for path in paths:
         # Path("") would be the current directory
         if not path or not Path(path).is_dir():
-            results.append(_filter_file(path, listed, output, options) if skip_others else SearchResult([path]))
+            results.append(_keep_if_values_file(path, listed, output, options) if skip_others else SearchResult([path]))
         elif is_compiled_chart(Path(path)):
             output.info(f"skipped {path}: a compiled chart")
         else:
@@ -70,7 +70,7 @@ def find_values_files(
     )
 
 
-def _filter_file(path: str, listed: Collection[Path], output: Output, options: _SearchOptions) -> SearchResult:
+def _keep_if_values_file(path: str, listed: Collection[Path], output: Output, options: _SearchOptions) -> SearchResult:
     """Return a search result that includes `path` only if it is a Consul values file."""
     file = Path(path)
     verdict, reason, _ = _find_known_classification(file.resolve(), listed, options) or _classify_file(
@@ -89,16 +89,18 @@ def _filter_file(path: str, listed: Collection[Path], output: Output, options: _
 def _find_known_classification(
     real_path: Path, listed: Collection[Path], options: _SearchOptions
 ) -> FileClassification | None:
+    """Return a file's entry in `options.known`, or None if there is no entry or chartgen.yaml lists the file."""
     return None if real_path in listed else options.known.get(real_path)
 
 
 def _report_skipped_file(file: Path, reason: str) -> Finding:
     name = file.as_posix()
-    hint = f"if it contains Consul values, pass the file directly or list it in {project.FILE}"
+    hint = f"if the file contains Consul values, pass it directly or list it in {project.FILE}"
     return Finding("file-skipped", f"{name} was not checked: {reason}", spans=(Span(name, 0, 0),), hint=hint)
 
 
 def _search_directory(directory: Path, output: Output, options: _SearchOptions) -> SearchResult:
+    """Find the Consul values files and chartgen.yaml files under a directory, and print how many were skipped."""
     owners = _classify_files(directory, options)
     verdicts = {ownership.verdict for ownership in owners.values()}
     if not options.for_writing and "ours" in verdicts and "other" not in verdicts:

@@ -123,7 +123,7 @@ def check_build(build: Build, batch: Batch, files: ValuesFiles) -> BuildResult:
 
 
 def compare_build(build: Build, batch: Batch, files: ValuesFiles) -> StalenessResult:
-    """Return whether a build's published chart is stale. Raise `OSError` if the chart cannot be read."""
+    """Compare a build with its published chart and return the result. Raise `OSError` if the chart is unreadable."""
     try:
         return stale.check_staleness(compile_chart(build, batch, files), build, batch.get_index(build.output))
     except Rejected as rejected:

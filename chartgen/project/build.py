@@ -91,6 +91,7 @@ class Build(NamedTuple):
         )  # fmt: skip
 
     def _load_transforms(self) -> Transforms | None:
+        """Load the chart's mirror, digests, patches and baseline, or return None if it has none of them."""
         if not (self.mirror or self.digests or self.patches or self.baseline):
             return None
         try:
@@ -99,12 +100,12 @@ class Build(NamedTuple):
             spans = (self.span,) if self.span is not None else ()
             finding = Finding("bad-format", str(error), path=("mirror",), spans=spans, found=str(self.mirror))
             raise Rejected([finding]) from None
-        digests = _read_if_changed(images.read_digests, self.digests) if self.digests else None
+        digests = _read_with_cache(images.read_digests, self.digests) if self.digests else None
         image_rewrite = images.ImageRewrite(registry, digests) if registry or digests is not None else None
-        loaded_baseline = _read_if_changed(baseline.read_baseline, self.baseline) if self.baseline else None
+        loaded_baseline = _read_with_cache(baseline.read_baseline, self.baseline) if self.baseline else None
         return Transforms(
             image_rewrite,
-            tuple(_read_if_changed(patch_files.read_patch_file, path) for path in self.patches),
+            tuple(_read_with_cache(patch_files.read_patch_file, path) for path in self.patches),
             loaded_baseline,
         )
 
@@ -114,18 +115,18 @@ class Build(NamedTuple):
         return LoadedValues((*loaded.sources, *self.inline_values), (*self.findings, *loaded.findings))
 
 
-def _read_if_changed(read: Callable[[str], T], path: str) -> T:
+def _read_with_cache(read: Callable[[str], T], path: str) -> T:
     """Return `read(path)`, cached until the file changes, because many charts share the same files."""
     try:
         stat = os.stat(path)
     except OSError:
         return read(path)
-    result: T = _read_cached(read, path, os.path.abspath(path), stat.st_mtime_ns, stat.st_size)
+    result: T = _read_file_version(read, path, os.path.abspath(path), stat.st_mtime_ns, stat.st_size)
     return result
 
 
 @lru_cache(maxsize=64)
-def _read_cached(read: Callable[[str], T], path: str, *_: object) -> T:
+def _read_file_version(read: Callable[[str], T], path: str, *_: object) -> T:
     return read(path)
 
 

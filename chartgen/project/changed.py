@@ -17,7 +17,7 @@ from chartgen.values.tree import is_identical
 
 
 class ChangedChart(NamedTuple):
-    """A chart and the same chart at the git revision. `old` is None for a new chart, and may have another name."""
+    """A chart in the working tree and at a git revision. `old` is None for a new chart, and may have another name."""
 
     new: Build
     old: Build | None
@@ -42,22 +42,23 @@ def find_changes(charts: ProjectCharts, revision: Revision) -> ProjectChanges:
     old_charts = _read_old_charts(revision)
     has_moved = revision.directory != directory
     all_differ = has_moved or (charts.selection, charts.fail_on) != (old_charts.selection, old_charts.fail_on)
-    pairs, removed = _pair_by_name(charts.builds, old_charts.builds)
+    pairs, removed = _pair_charts_by_name(charts.builds, old_charts.builds)
     files, old_files = ValuesFiles(DiskFiles()), ValuesFiles(revision)
     changed = [pair for pair in pairs if all_differ or not _has_same_inputs(pair.new, files, pair.old, old_files)]
     if removed and not has_moved:
-        changed = _pair_renamed(changed, removed, revision)
+        changed = _pair_renamed_charts(changed, removed, revision)
     return ProjectChanges(changed, removed, [finding for finding in old_charts.findings if finding.severity == "error"])
 
 
 def _read_old_charts(revision: Revision) -> ProjectCharts:
+    """Return the charts of the revision's chartgen.yaml. If that file has moved, update `revision.directory`."""
     path = revision.find_old_path(project.FILE)
     # git sees no rename if the file was also rewritten, or has not been added yet
     paths = [path] if path is not None else revision.list_deleted_files(project.FILE)
     if not paths:
         return ProjectCharts()
     if len(paths) > 1:
-        message = f"{project.FILE} may have been any of {', '.join(paths)}"
+        message = f"cannot tell which deleted file was moved to {project.FILE}: {', '.join(paths)}"
         return ProjectCharts(findings=(Finding("cannot-compare", message),))
     try:
         build_file = project.parse_build_file(revision.read(paths[0]))
@@ -67,7 +68,9 @@ def _read_old_charts(revision: Revision) -> ProjectCharts:
     return expand_charts(build_file, revision)
 
 
-def _pair_by_name(builds: Sequence[Build], old_builds: Sequence[Build]) -> tuple[list[ChangedChart], list[Build]]:
+def _pair_charts_by_name(
+    builds: Sequence[Build], old_builds: Sequence[Build]
+) -> tuple[list[ChangedChart], list[Build]]:
     """Pair each chart with the old chart of the same name, preferably in the same output directory.
 
     Return the pairs and the old charts that remain unpaired.
@@ -85,7 +88,9 @@ def _pair_by_name(builds: Sequence[Build], old_builds: Sequence[Build]) -> tuple
     return pairs, unpaired
 
 
-def _pair_renamed(pairs: Sequence[ChangedChart], removed: Sequence[Build], revision: Revision) -> list[ChangedChart]:
+def _pair_renamed_charts(
+    pairs: Sequence[ChangedChart], removed: Sequence[Build], revision: Revision
+) -> list[ChangedChart]:
     """Pair each new chart with a removed chart that had the same values files, following file renames."""
     find_old_path = cache(revision.find_old_path)
     by_files: dict[tuple[str | None, ...], Build] = {old.files: old for old in removed}
@@ -111,11 +116,11 @@ def _has_same_inputs(build: Build, files: ValuesFiles, old: Build | None, old_fi
     loaded, old_loaded = build.load_values(files), old.load_values(old_files)
     if loaded.findings or old_loaded.findings:
         return False
-    same_ignores = _list_ignores(loaded.sources) == _list_ignores(old_loaded.sources)
+    same_ignores = _list_ignore_comments(loaded.sources) == _list_ignore_comments(old_loaded.sources)
     return same_ignores and is_identical(merge_sources(loaded.sources), merge_sources(old_loaded.sources))
 
 
-def _list_ignores(sources: Iterable[Source]) -> list[tuple[tuple[str, ...], str]]:
+def _list_ignore_comments(sources: Iterable[Source]) -> list[tuple[tuple[str, ...], str]]:
     """Return the codes of each `ignore` comment with the text of its line, or with "" for a file-wide comment."""
     return sorted(
         (ignore.codes, source.lines[ignore.line - 1].strip() if ignore.line else "")

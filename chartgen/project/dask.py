@@ -73,7 +73,7 @@ def run_batches(batches: Sequence[Batch], client: Client) -> Generator[BuildResu
     """Compile the batches on the workers and yield each build's result in order. Close the client afterward."""
     executor = client.get_executor(pure=False)
 
-    def submit(work: Batch) -> Future[bytes]:
+    def submit_batch(work: Batch) -> Future[bytes]:
         files = _read_batch_files(work)
         if files is not None:
             remote_future: Future[bytes] = executor.submit(
@@ -86,7 +86,7 @@ def run_batches(batches: Sequence[Batch], client: Client) -> Generator[BuildResu
 
     try:
         max_pending = _BATCHES_PER_THREAD * max(1, sum(client.nthreads().values()))
-        for work, future in pool.submit_in_order(submit, batches, max_pending):
+        for work, future in pool.submit_in_order(submit_batch, batches, max_pending):
             yield from _receive_results(work, future)
     finally:
         executor.shutdown(wait=False)

@@ -44,7 +44,7 @@ def expand_charts(build_file: BuildFile, tree: FileSource | None = None) -> Proj
 
 
 class _ValuesLayer(NamedTuple):
-    """An item of `values`: a pattern for one or more files. `path` is its key path in `chartgen.yaml`."""
+    """A file pattern in a chart's `values` list. `path` is the key path of the pattern in `chartgen.yaml`."""
 
     pattern: str
     optional: bool
@@ -64,6 +64,7 @@ class _ChartEntry:
         self.findings: list[Finding] = []
 
     def iter_builds(self) -> Iterator[Build]:
+        """Yield a build for each chart that the entry expands to, or nothing if the entry has errors."""
         self._report_unknown_variables()
         bindings = self._find_chart_variables()
         if has_errors(self.findings):
@@ -72,6 +73,7 @@ class _ChartEntry:
             yield self._create_build(variables)
 
     def _parse_layers(self, settings: Mapping[str, Any], path: KeyPath) -> Iterator[_ValuesLayer]:
+        """Yield the file patterns in the `values` list of a chart entry or of `defaults`."""
         for position, item in enumerate(settings.get("values") or ()):
             item_path = (*path, "values", position)
             if isinstance(item, str):
@@ -96,7 +98,7 @@ class _ChartEntry:
             self.findings,
             "no-deciding-layer",
             with_variables[0].path,
-            "cannot determine the charts: no path in `values` contains all of the variables",
+            "cannot determine the charts because no path in `values` contains all of the variables",
             found=", ".join(placeholders),
             expected=f"a path with all variables, such as {'/'.join(placeholders)}.yaml",
         )
@@ -171,7 +173,7 @@ class _ChartEntry:
             if key in FIELDS_BY_KEY and value is not None:
                 substituted = patterns.substitute_in_data(value, values)
                 settings[FIELDS_BY_KEY[key]] = tuple(substituted) if isinstance(substituted, list) else substituted
-        self._validate_helm_release(settings, findings)
+        self._report_invalid_release_names(settings, findings)
         baseline_path = baseline_file.get_baseline_path(files)
         if baseline_path is not None and self.tree.has(baseline_path):
             settings.setdefault("baseline", baseline_path)
@@ -188,7 +190,7 @@ class _ChartEntry:
             **settings,
         )
 
-    def _validate_helm_release(self, settings: Mapping[str, Any], findings: list[Finding]) -> None:
+    def _report_invalid_release_names(self, settings: Mapping[str, Any], findings: list[Finding]) -> None:
         """Report a `release` or `namespace` that is invalid after variable substitution."""
         for rule in (names.RELEASE, names.NAMESPACE):
             key, name = rule.subject, settings.get(rule.subject)
@@ -267,7 +269,7 @@ def _merge_in_place(
 
 
 def _mark_duplicate_names(builds: Iterable[Build]) -> Iterator[Build]:
-    """Yield the builds, adding an error to every duplicate of an earlier build's name and output directory."""
+    """Yield the builds, adding an error to each build that has the same name and output directory as an earlier one."""
     builds_by_name: dict[tuple[str, str], Build] = {}
     for build in builds:
         first = builds_by_name.setdefault((normalize_path(build.output), build.name), build)

@@ -112,7 +112,7 @@ def _get_chart_key(build: Build) -> tuple[str, str]:
 
 
 def _split_into_batches(builds: Sequence[Build], template: Batch, size: int = _LOCAL_BATCH_SIZE) -> list[Batch]:
-    """Split the builds into copies of `template`, each limited to the index entries of its own charts."""
+    """Split the builds into batches with the settings of `template` and only the index entries that they need."""
     return [
         template._replace(
             builds=batch,
@@ -151,6 +151,7 @@ def _run_batches(
 def _compile_builds(
     builds: Sequence[Build], template: Batch, workers: int | None, scheduler: str | None
 ) -> Generator[BuildResult, None, None]:
+    """Compile the builds in local processes or on the Dask `scheduler`, and return a generator of the results."""
     if scheduler is None:
         return _run_batches(batch.compile_build, _split_into_batches(builds, template), workers)
     try:

@@ -106,12 +106,12 @@ def find_old_path(commit: str, path: str) -> str | None:
 def fetch_commit(commit: str) -> None:
     """Fetch a commit from origin unless the clone has it."""
     if not try_run("cat-file", "-e", f"{commit}^{{commit}}"):
-        _fetch(commit)
+        _fetch_from_origin(commit)
 
 
 def fetch_branch(branch: str) -> str:
     """Fetch a branch from origin, and return the ID of its newest commit."""
-    _fetch(f"refs/heads/{branch}")
+    _fetch_from_origin(f"refs/heads/{branch}")
     return resolve_commit("FETCH_HEAD")
 
 
@@ -119,15 +119,16 @@ def fetch_merge_base(commit: str) -> None:
     """Fetch a commit, and deepen a shallow clone until it contains the merge base with HEAD."""
     fetch_commit(commit)
     for depth in ("--deepen=100", "--unshallow"):
-        if _is_shallow() and find_merge_base(commit) is None:
-            _fetch(commit, resolve_commit("HEAD"), depth=depth)
+        if _is_shallow_clone() and find_merge_base(commit) is None:
+            _fetch_from_origin(commit, resolve_commit("HEAD"), depth=depth)
 
 
-def _fetch(*revisions: str, depth: str = "--depth=1") -> None:
+def _fetch_from_origin(*revisions: str, depth: str = "--depth=1") -> None:
+    """Fetch revisions from origin. `depth` applies only to a shallow clone."""
     # a depth would make a full clone shallow
-    limit = [depth] if _is_shallow() else []
+    limit = [depth] if _is_shallow_clone() else []
     run("fetch", "--quiet", "--no-tags", "--no-recurse-submodules", *limit, "--end-of-options", "origin", *revisions)
 
 
-def _is_shallow() -> bool:
+def _is_shallow_clone() -> bool:
     return run_and_read_line("rev-parse", "--is-shallow-repository") == "true"

@@ -77,7 +77,7 @@ def _compile_pattern(pattern: str, lazy_suffix: str) -> re.Pattern[str]:
 def _translate_segment(segment: str, names: set[str], lazy_suffix: str) -> str:
     """Translate one path segment to a regular expression, and add its variables to `names`."""
 
-    def translate(token: re.Match[str]) -> str:
+    def translate_token(token: re.Match[str]) -> str:
         if name := token[1]:
             is_known = name in names
             names.add(name)
@@ -87,7 +87,7 @@ def _translate_segment(segment: str, names: set[str], lazy_suffix: str) -> str:
             return f"(?!/)[{negated}{re.escape(characters.removeprefix('!')).replace(chr(92) + '-', '-')}]"
         return {"*": "[^/]*", "?": "[^/]"}.get(token[0], re.escape(token[0]))
 
-    return _TOKEN.sub(translate, segment)
+    return _TOKEN.sub(translate_token, segment)
 
 
 def is_match(pattern: str, path: str) -> bool:

@@ -1,4 +1,4 @@
-"""Run a function on batches of work in parallel, in local processes."""
+"""Run a function on batches of work in parallel local processes."""
 
 import multiprocessing
 import os

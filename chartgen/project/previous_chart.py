@@ -47,7 +47,7 @@ class PreviousChart(NamedTuple):
         )
 
     def describe_difference(self, checked: CheckResult, options: Options, overrides: Sequence[Source]) -> str:
-        """Return why a build would not reproduce the chart, or "". The values in `overrides` may differ."""
+        """Return why a build would not reproduce the chart, or "" if it would. Keys in `overrides` are ignored."""
         name = f"{self.entry['name']} {self.entry['version']} in {self.directory}"
         recorded, passed = (
             recompile.parse_flag_arguments(recompile.read_build_flags(self.entry)),
@@ -55,8 +55,9 @@ class PreviousChart(NamedTuple):
         )
         if flags := [flag for flag in _COMPARED_FLAGS if recorded.get(flag) != passed.get(flag)]:
             return (
-                f"these steps will change the release because {name} was built with different {' and '.join(flags)}. "
-                "Pass the flags and files of that build, or build and install a new version first"
+                f"these steps will make unrelated changes to the release because {name} was built with different "
+                f"values for {' and '.join(flags)}. "
+                "Pass the same flags and files as in that build, or build and install a new version first"
             )
         if "--baseline" in recorded and (options.transforms is None or options.transforms.baseline is None):
             return (
@@ -66,12 +67,13 @@ class PreviousChart(NamedTuple):
         if keys := self._find_changed_keys(checked, overrides):
             listed = ", ".join(keys[:_MAX_KEYS]) + (", …" if len(keys) > _MAX_KEYS else "")
             return (
-                f"these steps will change the release because {name} has different values ({listed}). Pass the values "
-                "of that build, or build and install a new version first"
+                f"these steps will make unrelated changes to the release because {name} has different values "
+                f"({listed}). Pass the values of that build, or build and install a new version first"
             )
         return ""
 
     def _find_changed_keys(self, checked: CheckResult, overrides: Sequence[Source]) -> list[str]:
+        """Return the keys whose values differ from the chart's, except for keys that are set in `overrides`."""
         values = schema.normalize_values(checked.merged.effective)
         digest = f"sha256:{metadata.hash_inputs(values, recompile.read_build_flags(self.entry))}"
         if digest == (self.entry.get("annotations") or {}).get(metadata.INPUTS):

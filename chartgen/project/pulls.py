@@ -41,7 +41,7 @@ def pull_latest_charts(builds: Sequence[Build], directory: str, *, plain_http: b
         context = pool.get_process_context()
         receiver, sender = context.Pipe(duplex=False)
         arguments = ([(position, builds[position]) for position in requested], directory, plain_http, sender)
-        process = context.Process(target=_pull_all, args=arguments, daemon=True)
+        process = context.Process(target=_pull_and_send_charts, args=arguments, daemon=True)
         process.start()
         # close the parent's copy, so that the child's exit raises EOFError
         sender.close()
@@ -64,7 +64,9 @@ def pull_latest_charts(builds: Sequence[Build], directory: str, *, plain_http: b
     ]
 
 
-def _pull_all(builds: Sequence[tuple[int, Build]], directory: str, plain_http: bool, sender: Connection) -> None:
+def _pull_and_send_charts(
+    builds: Sequence[tuple[int, Build]], directory: str, plain_http: bool, sender: Connection
+) -> None:
     """Pull each chart and send the results as they arrive. An unresponsive registry does not block the others."""
     pool.initialize_worker()
     with suppress(Rejected):
@@ -72,13 +74,14 @@ def _pull_all(builds: Sequence[tuple[int, Build]], directory: str, plain_http: b
     sender.send("ready")
     pools = {build.registry: ThreadPoolExecutor(_MAX_CONCURRENT_PULLS) for _, build in builds}
     futures: dict[Future[PullResult], int] = {
-        pools[build.registry].submit(_pull, build, directory, plain_http): position for position, build in builds
+        pools[build.registry].submit(_pull_chart, build, directory, plain_http): position for position, build in builds
     }
     for future in as_completed(futures):
         sender.send((futures[future], future.exception() or future.result()))
 
 
-def _pull(build: Build, directory: str, plain_http: bool) -> PullResult:
+def _pull_chart(build: Build, directory: str, plain_http: bool) -> PullResult:
+    """Pull the newest versions of one chart into `directory`, and return their index entries or the error."""
     destination = tempfile.mkdtemp(dir=directory)
     try:
         return registry.pull_newest(

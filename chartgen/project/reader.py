@@ -37,6 +37,7 @@ def _add_quoting_hint(finding: Finding) -> Finding:
 
 
 def _iter_schema_errors(build_file: Source) -> Iterator[Finding]:
+    """Yield a finding for each schema violation in chartgen.yaml."""
     import jsonschema
 
     errors = jsonschema.Draft7Validator(bundle.load_table("chartgen.schema")).iter_errors(build_file.data)
@@ -46,6 +47,7 @@ def _iter_schema_errors(build_file: Source) -> Iterator[Finding]:
 
 
 def _report_unknown_key(path: KeyPath, properties: Mapping[str, Any], _: Any) -> Finding:
+    """Return an error for an unknown key in chartgen.yaml, with the closest valid key as a hint."""
     key, parent = str(path[-1]), path[:-1]
     suggestion = suggest.find_closest(key, sorted(properties))
     return Finding(

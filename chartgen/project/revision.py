@@ -44,16 +44,18 @@ class Revision:
         self._add_commit(self.commit, ".")
 
     def find_matches(self, pattern: str) -> Iterable[str]:
+        """Return the sorted paths of the commit's files that match a glob."""
         normalized = normalize_path(pattern)
         *directories, _ = normalized.split("/")
         start = [*takewhile(lambda name: not patterns.is_glob(name), directories)]
         depth = None if "**" in normalized else len(directories) - len(start)
-        return sorted(path for path in self._walk("/".join(start), depth) if patterns.is_match(normalized, path))
+        return sorted(path for path in self._walk_files("/".join(start), depth) if patterns.is_match(normalized, path))
 
     def has(self, path: str) -> bool:
         return self._resolve_symlinks(path) in self._entries
 
     def read(self, path: str) -> bytes:
+        """Return the content of a file in the commit. Raise `Rejected` if it is missing or was not fetched."""
         entry = self._entries.get(self._resolve_symlinks(path))
         if entry is None:
             reject("file-not-found", f"{path} does not exist in this revision", path)
@@ -101,12 +103,13 @@ class Revision:
                 yield
 
     def _export_path(self, path: str, old_path: str | None, destination: Path) -> None:
+        """Copy the commit's file or directory `old_path` to `destination / path`; None copies the working tree file."""
         if old_path is None:
             _create_file(destination / path, files.read_input(path))
         elif self._resolve_symlinks(old_path) not in self._children:
             _create_file(destination / path, self.read(old_path))
         else:
-            for file in self._walk(normalize_path(old_path), None):
+            for file in self._walk_files(normalize_path(old_path), None):
                 _create_file(destination / path / posixpath.relpath(file, old_path), self.read(file))
 
     def _add_commit(self, commit: str, prefix: str) -> None:
@@ -126,6 +129,7 @@ class Revision:
                 self._add_entry(path, _TreeEntry(mode, object_id, repository))
 
     def _add_submodule(self, commit: str, path: str) -> None:
+        """Index the files of a submodule at `commit`, unless the submodule is not initialized."""
         repository = os.path.join(self._root, path)
         if not os.path.exists(os.path.join(repository, ".git")):
             return
@@ -137,6 +141,7 @@ class Revision:
             self._add_entry(f"{path}/{name}", _TreeEntry(_FILE, "", repository))
 
     def _add_entry(self, path: str, entry: _TreeEntry) -> None:
+        """Index a file, and record it and its directories as children of their parents."""
         self._entries[path] = entry
         while path != ".":
             parent, name = posixpath.split(path)
@@ -167,7 +172,7 @@ class Revision:
             remaining = [*target.split("/"), *remaining]
         return resolved
 
-    def _walk(self, directory: str, depth: int | None, parents: tuple[str, ...] = ()) -> Iterator[str]:
+    def _walk_files(self, directory: str, depth: int | None, parents: tuple[str, ...] = ()) -> Iterator[str]:
         """Yield the files under a directory, descending at most `depth` levels."""
         resolved = self._resolve_symlinks(directory)
         if resolved in parents:
@@ -177,7 +182,7 @@ class Revision:
             if self.has(path):
                 yield path
             elif depth != 0:
-                yield from self._walk(path, depth and depth - 1, (*parents, resolved))
+                yield from self._walk_files(path, depth and depth - 1, (*parents, resolved))
 
 
 def _create_file(path: Path, content: bytes) -> None:

@@ -29,7 +29,7 @@ def compile_state(
 
 
 class RevisionTargets:
-    """A helper that adds target candidates to both sides of a comparison with a git revision."""
+    """Determines the Consul version and Helm release of a chart in the working tree and at a git revision."""
 
     def __init__(self, revision: FileSource) -> None:
         self._revision, self._finder = revision, TargetFinder()
@@ -54,6 +54,7 @@ class RevisionTargets:
         return self._finder.add_previous_version(old.with_previous_version(self._read_index(old.output)))
 
     def _inspect_committed_chart(self, build: Build) -> list[TargetCandidate]:
+        """Return the target recorded in the revision's NAME/Chart.yaml, or an empty list if there is no such file."""
         with suppress(Rejected):
             if self._revision.has(path := normalize_path(f"{build.output}/{build.name}/Chart.yaml")):
                 chart_yaml = source.read_text(self._revision.read(path), path).data
@@ -61,6 +62,7 @@ class RevisionTargets:
         return []
 
     def _read_index(self, output: str) -> Index:
+        """Return an output directory's index at the revision, or an empty index if it is missing or invalid."""
         if output not in self._indexes:
             self._indexes[output] = Index()
             with suppress(Rejected):

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
 
 class TargetFinder:
-    """A lookup of target candidates in the project at `root` that caches each output directory's index."""
+    """Finds the Consul version and Helm release of values files in chartgen.yaml and in previously built charts."""
 
     def __init__(self, build_file: BuildFile | None = None, root: str = ".") -> None:
         self._build_file, self._root = build_file or BuildFile(), root
@@ -47,6 +47,7 @@ class TargetFinder:
         return TargetCandidate(TargetOrigin.BUILD_FILE, consul=consul, release=release, namespace=namespace)
 
     def _inspect_previous_version(self, files: Sequence[str]) -> TargetCandidate:
+        """Return the target fields shared by the previous versions of all charts that use `files`."""
         if builds := self.find_builds(files):
             builds = [*map(self.add_previous_version, builds)]
             return intersect_candidates([candidate for build in builds for candidate in build.candidates])

@@ -38,7 +38,7 @@ def merge_directories(directories: Sequence[str], into: str) -> IndexMergeResult
         if directory.resolve() == root.resolve():
             continue
         try:
-            entries = _read_entries(directory)
+            entries = _read_index_entries(directory)
         except Rejected as rejected:
             findings += rejected.diagnostics
             continue
@@ -57,6 +57,7 @@ def merge_directories(directories: Sequence[str], into: str) -> IndexMergeResult
 
 
 def _copy_charts(charts: Sequence[tuple[Path, Entry]], root: Path) -> None:
+    """Copy charts, each given as a source directory and an index entry, into the output directory `root`."""
     atomic.make_directory(root)
     with atomic.use_staging_directory(root) as staging:
         staging.mkdir(mode=0o700)
@@ -66,7 +67,7 @@ def _copy_charts(charts: Sequence[tuple[Path, Entry]], root: Path) -> None:
                 raise result
 
 
-def _read_entries(directory: Path) -> list[Entry]:
+def _read_index_entries(directory: Path) -> list[Entry]:
     """Return the entries of a directory's index. Raise `Rejected` if the index is missing or unreadable."""
     if not (directory / index.FILE).is_file():
         reject(

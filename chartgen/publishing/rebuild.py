@@ -68,11 +68,11 @@ def verify_chart(path: str) -> Verification:
         if is_intact:
             _reject_other_compiler(other_build, path)
         raise
-    findings = [*_compare_files(path, files, {name: text.encode() for name, text in chart.files.items()})]
+    findings = [*_compare_chart_files(path, files, {name: text.encode() for name, text in chart.files.items()})]
     if findings and is_intact:
         _reject_other_compiler(other_build, path)
     if not findings and Path(path).is_file() and Path(path).read_bytes() != chart.archive():
-        findings = [_report_difference(path, "the archive's files match, but it was packaged by another tool")]
+        findings = [_report_difference(path, "the files match, but the archive was packaged by another tool")]
     inputs = chart.chart_yaml["annotations"][metadata.INPUTS]
     return Verification(chart.name, chart.version, inputs, tuple(findings), chart.flags)
 
@@ -101,21 +101,23 @@ def _describe_compiler(version: str, files: Mapping[str, bytes]) -> str:
 
 
 def _reject_other_compiler(compiler: str, path: str) -> NoReturn:
+    """Raise `Rejected` for a chart that only another chartgen build can verify."""
     verify = f"chartgen verify {shlex.quote(path)}"
     reject(
         "made-by-another",
-        f"this chart was built by {compiler}, and only that compiler can verify it",
+        f"this chart was built by {compiler}, and only that build of chartgen can verify it",
         path,
         found=compiler,
         expected=f"this build of chartgen {__version__}",
         hint=f"run `uvx --from SOURCE {verify}` or `pipx run --spec SOURCE {verify}`, where SOURCE is a checkout of "
-        "that compiler or git+URL@COMMIT",
+        "that chartgen build or git+URL@COMMIT",
     )
 
 
 def _recompile_chart(
     path: str, files: Mapping[str, bytes], chart_yaml: Mapping[str, Any], annotations: Mapping[str, Any]
 ) -> Chart:
+    """Compile a chart again from its recorded values and annotations. Raise `Rejected` if the values are invalid."""
     release = metadata.parse_baseline_release(annotations)
     try:
         # the objects of the baseline are in the chart itself
@@ -131,7 +133,8 @@ def _recompile_chart(
     )
 
 
-def _compare_files(path: str, files: Mapping[str, bytes], expected: Mapping[str, bytes]) -> Iterator[Finding]:
+def _compare_chart_files(path: str, files: Mapping[str, bytes], expected: Mapping[str, bytes]) -> Iterator[Finding]:
+    """Yield a finding for each file that is missing, extra or different from the rebuilt chart."""
     names = [name for name in sorted({*files, *expected}) if files.get(name) != expected.get(name)]
     for name in names:
         if name not in files or name not in expected:

@@ -83,8 +83,8 @@ def push(archive: str, remote: str, *, plain_http: bool = False, key: SigningKey
         if key is None and provenance_file.is_file():
             _validate_provenance(provenance_file, digest)
             shutil.copyfile(provenance_file, f"{copy}.prov")
-        with _open_client(engine, remote, plain_http) as client:
-            old_manifest = _resolve_manifest(engine, client, tagged, plain_http)
+        with _open_registry_client(engine, remote, plain_http) as client:
+            old_manifest = _resolve_manifest_digest(engine, client, tagged, plain_http)
             if (
                 old_manifest is not None
                 and (remote_digest := _pull_digest(client, reference, version, plain_http)) != digest
@@ -105,7 +105,7 @@ def push(archive: str, remote: str, *, plain_http: bool = False, key: SigningKey
                 _validate_signer(archive, declared_key[0], Path(f"{copy}.prov") if has_provenance else None, key)
             manifest = old_manifest
             if manifest is None or has_provenance:
-                with _translate_errors(engine, remote, plain_http, pushing=True):
+                with _translate_helm_errors(engine, remote, plain_http, pushing=True):
                     client.push(str(copy), remote, plain_http=plain_http)
                     manifest = str(client.resolve(tagged)["digest"])
         if key is not None:
@@ -134,7 +134,7 @@ def pull_newest(remote: str, name: str, directory: str, *, root: str, plain_http
     """
     remote, engine = _parse_registry_url(remote), load_engine(remote)
     reference = f"{remote}/{name}"
-    with _open_client(engine, remote, plain_http) as client:
+    with _open_registry_client(engine, remote, plain_http) as client:
         versions = _list_versions(engine, client, reference)
         stable_versions = [version for version in versions if index.parse_version(version).prerelease is None]
         for version in dict.fromkeys((*versions[:1], *stable_versions[:1])):
@@ -152,7 +152,7 @@ def _list_versions(engine: Any, client: Any, reference: str) -> list[str]:
     try:
         return list(client.tags(reference.removeprefix(SCHEME)))
     except engine.HelmError as error:
-        if "status code 404" in _format_error(error):
+        if "status code 404" in _format_helm_error(error):
             return []
         raise
 
@@ -221,31 +221,32 @@ def _copy_archive(archive: str, copy: Path) -> tuple[Path, str]:
 
 
 def _validate_provenance(provenance_file: Path, digest: str) -> None:
+    """Raise `Rejected` unless a .prov file contains the archive's digest."""
     if digest not in provenance_file.read_text(encoding="utf-8", errors="replace"):
         reject(
             "signature-of-another",
             f"{provenance_file} is the signature of a different archive",
             str(provenance_file),
             expected=f"a signature for sha256 {digest}",
-            hint="sign the archive again with --sign, or delete the file",
+            hint="sign the archive again with --sign, or delete the .prov file",
         )
 
 
-def _resolve_manifest(engine: Any, client: Any, tagged: str, plain_http: bool) -> str | None:
+def _resolve_manifest_digest(engine: Any, client: Any, tagged: str, plain_http: bool) -> str | None:
     """Return the manifest digest of a tag, or None if there is no such tag. On a 401, try to create the repository."""
     try:
         try:
             return str(client.resolve(tagged)["digest"])
         except engine.HelmError as error:
             # 401 means invalid credentials, or a repository that does not exist yet
-            is_unauthorized = "status code 401" in _format_error(error)
+            is_unauthorized = "status code 401" in _format_helm_error(error)
             host, _, name = tagged.removeprefix(SCHEME).rpartition(":")[0].partition("/")
             if not is_unauthorized or not repository.create_repository(host, name, plain_http=plain_http):
                 raise
             return str(client.resolve(tagged)["digest"])
     except engine.HelmError as error:
         # messages about a host or login that is not found end differently
-        if _format_error(error).endswith(f"{tagged.removeprefix(SCHEME)}: not found"):
+        if _format_helm_error(error).endswith(f"{tagged.removeprefix(SCHEME)}: not found"):
             return None
         raise
 
@@ -259,11 +260,11 @@ def _pull_digest(client: Any, reference: str, version: str, plain_http: bool) ->
 
 
 def _sign_archive(engine: Any, archive: str, copy: Path, key: SigningKey) -> None:
-    """Sign the copy, and write the signature to a .prov file next to it."""
+    """Sign `copy`, a temporary copy of `archive`, and write the signature to a .prov file next to the copy."""
     try:
         engine.sign(str(copy), key=key.name, keyring=key.keyring, passphrase_file=key.passphrase_file)
     except engine.HelmError as error:
-        reject("cannot-be-signed", f"cannot sign {archive}: {_format_error(error)}", key.keyring, found=key.name)
+        reject("cannot-be-signed", f"cannot sign {archive}: {_format_helm_error(error)}", key.keyring, found=key.name)
 
 
 def _validate_signer(archive: str, fingerprint: str, provenance_file: Path | None, key: SigningKey | None) -> None:
@@ -303,27 +304,28 @@ def _is_signed_by(provenance: str, fingerprint: str) -> bool:
 
 
 @contextmanager
-def _open_client(engine: Any, remote: str, plain_http: bool) -> Iterator[Any]:
+def _open_registry_client(engine: Any, remote: str, plain_http: bool) -> Iterator[Any]:
+    """Open a registry client of Helm's engine for the block, converting its errors to `Rejected`."""
     # the engine finds the credentials files of Helm and Docker, but ignores this variable
     credentials_file = os.environ.get("HELM_REGISTRY_CONFIG")
     with (
-        _translate_errors(engine, remote, plain_http),
+        _translate_helm_errors(engine, remote, plain_http),
         engine.RegistryClient(plain_http=plain_http, credentials_file=credentials_file) as client,
     ):
         yield client
 
 
 @contextmanager
-def _translate_errors(engine: Any, remote: str, plain_http: bool, *, pushing: bool = False) -> Iterator[None]:
+def _translate_helm_errors(engine: Any, remote: str, plain_http: bool, *, pushing: bool = False) -> Iterator[None]:
     """Convert errors from Helm's engine into `Rejected`, with hints."""
     try:
         yield
     except engine.HelmError as error:
-        code, message, hint = _explain_error(_format_error(error), remote, plain_http, pushing)
-        reject(code, message, remote, found=_format_error(error), hint=hint)
+        code, message, hint = _explain_registry_error(_format_helm_error(error), remote, plain_http, pushing)
+        reject(code, message, remote, found=_format_helm_error(error), hint=hint)
 
 
-def _explain_error(text: str, remote: str, plain_http: bool, pushing: bool) -> tuple[str, str, str]:
+def _explain_registry_error(text: str, remote: str, plain_http: bool, pushing: bool) -> tuple[str, str, str]:
     """Return the finding code, message and hint for an error message from Helm's engine."""
     host = remote.removeprefix(SCHEME).partition("/")[0]
     login = f"`helm registry login {host}` or `docker login {host}`"
@@ -365,5 +367,5 @@ def load_engine(remote: str = "") -> Any:
     return helm_python
 
 
-def _format_error(error: Exception) -> str:
+def _format_helm_error(error: Exception) -> str:
     return " ".join(str(error).split())

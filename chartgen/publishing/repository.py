@@ -28,22 +28,22 @@ def create_repository(host: str, name: str, *, plain_http: bool = False) -> bool
     """
     url = f"{'http' if plain_http else 'https'}://{host}/v2/{name}/blobs/uploads/"
     try:
-        status, headers, _ = _request("POST", url)
+        status, headers, _ = _send_request("POST", url)
         authorization = ""
         if status == 401:
             challenge = headers.get("WWW-Authenticate", "")
             authorization = _fetch_authorization(challenge, _find_credentials(host), plain_http=plain_http)
-            status, headers, _ = _request("POST", url, authorization)
+            status, headers, _ = _send_request("POST", url, authorization)
         if status != 202:
             return False
         if upload := headers.get("Location"):
-            _request("DELETE", urllib.parse.urljoin(url, upload), authorization)
+            _send_request("DELETE", urllib.parse.urljoin(url, upload), authorization)
     except (OSError, ValueError):
         return False
     return True
 
 
-def _request(method: str, url: str, authorization: str = "") -> tuple[int, Message, bytes]:
+def _send_request(method: str, url: str, authorization: str = "") -> tuple[int, Message, bytes]:
     """Send an HTTP request and return the status, headers and body of the response."""
     request = urllib.request.Request(url, data=b"" if method == "POST" else None, method=method)
     if authorization:
@@ -68,7 +68,7 @@ def _fetch_authorization(challenge: str, credentials: str, *, plain_http: bool) 
     if not challenge.startswith("Bearer ") or not service.startswith(allowed):
         return ""
     query = urllib.parse.urlencode({key: fields[key] for key in ("service", "scope") if key in fields})
-    status, _, body = _request("GET", f"{service}?{query}", f"Basic {credentials}" if credentials else "")
+    status, _, body = _send_request("GET", f"{service}?{query}", f"Basic {credentials}" if credentials else "")
     response = json.loads(body) if status == 200 else {}
     token = response.get("token") or response.get("access_token")
     return f"Bearer {token}" if token else ""

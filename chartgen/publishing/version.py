@@ -1,4 +1,4 @@
-"""Choose a chart's version: the newest published one if nothing has changed, otherwise the next one.
+"""Choose a chart's version: reuse the newest published version if nothing has changed, and otherwise bump it.
 
 `chartgen.impact` determines the size of the bump, and the semver library applies it.
 """
@@ -73,7 +73,7 @@ class PublishOutcome(NamedTuple):
 
 
 class ChartSummary(NamedTuple):
-    """What commands print about a built chart.
+    """The facts about a built chart that `build` prints.
 
     `objects` holds the kind, name and file of each object. `reason` explains the version bump.
     """
@@ -188,6 +188,7 @@ def _choose_next_step(chart: Chart, root: Path, *, is_first: bool) -> tuple[tupl
 def _resolve_requested_version(
     chart: Chart, root: Path, requested: str, step: VersionBump | None, output_index: Index, pulled: Sequence[Entry]
 ) -> VersionDecision:
+    """Return the decision for `requested`, which is `auto` or a chart version, with the chart's changelog."""
     if requested == AUTO:
         # a chart that was never pushed may have the version of a different one in the registry
         taken = any(
@@ -205,7 +206,9 @@ def _resolve_requested_version(
         return VersionDecision(chart._replace(version=version))
     changes = _compare_with_published(chart, root, earlier[0])
     changed = chart._replace(version=version, changes=changes.format_changelog())
-    return VersionDecision(changed, earlier[0]["version"], warnings=_list_warnings(changes, earlier[0], version))
+    return VersionDecision(
+        changed, earlier[0]["version"], warnings=_collect_version_warnings(changes, earlier[0], version)
+    )
 
 
 def list_comparison_entries(output_index: Index, name: str, requested: str = AUTO) -> list[Entry]:
@@ -248,11 +251,11 @@ def _choose_auto_version(
         newest["version"],
         bump,
         "" if step else changes.reason,
-        warnings=_list_warnings(changes, newest, next_version),
+        warnings=_collect_version_warnings(changes, newest, next_version),
     )
 
 
-def _list_warnings(changes: "VersionChanges", previous: Entry, version: str) -> tuple[Finding, ...]:
+def _collect_version_warnings(changes: "VersionChanges", previous: Entry, version: str) -> tuple[Finding, ...]:
     """Return the warnings in `changes`, adding a warning if the Consul version changes without a major bump."""
     old, new = index.parse_version(previous["version"]), index.parse_version(version)
     # all prereleases of 2.0.0 belong to one major version, which is not published yet
@@ -317,7 +320,7 @@ def _find_published_chart(root: Path, entry: Entry) -> Path:
         return archives[0]
     return reject(
         "previous-missing",
-        f"cannot compare with {name} {version}: it is published, but its archive is missing",
+        f"cannot compare with {name} {version}: the version is published, but its archive is missing",
         str(root / f"{name}-{version}.tgz"),
     )
 

@@ -112,6 +112,7 @@ def _build_changelog_entries(changes: Iterable[Change] | None) -> ChangelogEntri
 
 
 def _describe_change(change: Change) -> str:
+    """Describe a changed object for the changelog, such as `StatefulSet/server: spec.replicas from 3 to 5`."""
     fields = [field for field in change.fields if field.weight == change.weight]
     if change.what != "changed" or not fields:
         return change.title
@@ -125,6 +126,7 @@ def _describe_change(change: Change) -> str:
 
 
 def _describe_field(change: Change, path: Any, old: Any, new: Any) -> str:
+    """Return `FIELD from OLD to NEW`, or only the field name if a value is long, nested or possibly secret."""
     name = format_path(path)
     scalar_types = (str, int, float, bool)
     is_short = all(

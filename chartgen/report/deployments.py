@@ -1,4 +1,4 @@
-"""Describe the deployments that `check` found, and how much of their values is unknown."""
+"""Describe the deployments that `check` found, and their unknown values."""
 
 from collections.abc import Sequence
 from typing import Any

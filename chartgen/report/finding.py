@@ -33,7 +33,7 @@ def list_details(finding: Finding) -> list[tuple[str, str]]:
 
 
 def list_part_hints(finding: Finding) -> list[tuple[str, str]]:
-    """Return a (path and line, hint) pair for each part of a grouped finding.
+    """Return a (location, hint) pair for each finding in `finding.parts`.
 
     Parts that are always warnings are omitted, and at most `_MAX_PARTS` parts are listed.
     """

@@ -24,6 +24,7 @@ def format_findings(findings: Sequence[Finding]) -> str:
 
 
 def _build_diagnostic(finding: Finding) -> dict[str, Any]:
+    """Convert a finding to an rdjson diagnostic."""
     data: dict[str, Any] = {
         "message": format_one_line_with_flag(finding),
         "severity": _SEVERITIES[finding.severity],
@@ -36,6 +37,7 @@ def _build_diagnostic(finding: Finding) -> dict[str, Any]:
 
 
 def _build_location(span: Span) -> dict[str, Any]:
+    """Convert a span to an rdjson location. A span without a line number has no range."""
     location: dict[str, Any] = {"path": make_relative_path(span.source)}
     if span.line:
         location["range"] = {"start": _build_position(span, span.column)}

@@ -26,7 +26,7 @@ def format_findings(findings: Sequence[Finding]) -> str:
     codes = sorted({finding.code for finding in ordered})
     # consumers compare the newest fingerprint version that both reports have
     ids = {version: compute_fingerprints(ordered, version) for version in FINGERPRINT_VERSIONS}
-    driver = {"name": "chartgen", "semanticVersion": __version__, "rules": [_build_rule(code) for code in codes]}
+    driver = {"name": "chartgen", "semanticVersion": __version__, "rules": [_build_sarif_rule(code) for code in codes]}
     log = {
         "$schema": "https://json.schemastore.org/sarif-2.1.0.json",
         "version": "2.1.0",
@@ -35,7 +35,7 @@ def format_findings(findings: Sequence[Finding]) -> str:
                 "tool": {"driver": driver},
                 "columnKind": "unicodeCodePoints",
                 "results": [
-                    _build_result(
+                    _build_sarif_result(
                         finding, codes.index(finding.code), {version: ids[version][number] for version in ids}
                     )
                     for number, finding in enumerate(ordered)
@@ -46,7 +46,8 @@ def format_findings(findings: Sequence[Finding]) -> str:
     return dump_json(log)
 
 
-def _build_rule(code: str) -> dict[str, Any]:
+def _build_sarif_rule(code: str) -> dict[str, Any]:
+    """Return the SARIF rule for a finding code, with its description and help page."""
     description = (
         rules.index_finding_kinds()[code].text if code in rules.index_finding_kinds() else code.replace("-", " ")
     )
@@ -58,7 +59,8 @@ def _build_rule(code: str) -> dict[str, Any]:
     }
 
 
-def _build_result(finding: Finding, rule_index: int, ids: dict[str, str]) -> dict[str, Any]:
+def _build_sarif_result(finding: Finding, rule_index: int, ids: dict[str, str]) -> dict[str, Any]:
+    """Convert a finding to a SARIF result. `ids` are its fingerprints, by version."""
     name = format_path(finding.path)
     location: dict[str, Any] = {"physicalLocation": _build_physical_location(get_report_location(finding))}
     if name:
@@ -77,6 +79,7 @@ def _build_result(finding: Finding, rule_index: int, ids: dict[str, str]) -> dic
 
 
 def _build_physical_location(span: Span) -> dict[str, Any]:
+    """Convert a span to a SARIF file URI and region."""
     path = Path(make_relative_path(span.source))
     # a file name may not be valid UTF-8
     uri = path.as_uri() if path.is_absolute() else quote(os.fsencode(path.as_posix()))

@@ -43,7 +43,7 @@ class FakeGitHub:
 @pytest.fixture
 def api(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> FakeGitHub:
     fake = FakeGitHub()
-    monkeypatch.setattr(github, "_call_api", fake.call)
+    monkeypatch.setattr(github, "_call_github_api", fake.call)
     monkeypatch.setenv("GITHUB_REPOSITORY", "team/clusters")
     monkeypatch.setenv("GITHUB_STEP_SUMMARY", str(tmp_path / "summary"))
     monkeypatch.delenv("GITHUB_ACTOR", raising=False)
