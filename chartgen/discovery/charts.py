@@ -66,7 +66,7 @@ def identify_local_chart(repository: Repository, directory: str) -> ChartIdentit
         return ChartIdentity("compiled")
     document = Document(name, TextFile(name, text).make_segments())
     metadata = document.data if isinstance(document.data, Mapping) else {}
-    if "consul" not in str(metadata.get("name")) or "bitnami" in text.lower() or _wraps_consul(metadata):
+    if "consul" not in str(metadata.get("name")) or "bitnami" in text.lower() or _has_consul_dependency(metadata):
         return ChartIdentity("other")
     version = normalize_version(metadata.get("version"))
     is_official = re.search(_GIT_REPOSITORY, text) or "Official HashiCorp Consul Chart" in text
@@ -75,7 +75,7 @@ def identify_local_chart(repository: Repository, directory: str) -> ChartIdentit
     return ChartIdentity("other")
 
 
-def _wraps_consul(metadata: Mapping[str, Any]) -> bool:
+def _has_consul_dependency(metadata: Mapping[str, Any]) -> bool:
     dependencies = metadata.get("dependencies")
     return isinstance(dependencies, list) and any(
         isinstance(dependency, Mapping) and dependency.get("name") == "consul" for dependency in dependencies
@@ -83,7 +83,11 @@ def _wraps_consul(metadata: Mapping[str, Any]) -> bool:
 
 
 def _has_official_defaults(repository: Repository, directory: str, metadata: Mapping[str, Any]) -> bool:
-    """Return whether a chart's values.yaml has a section that only HashiCorp's chart has, or agrees with its `home`."""
+    """Return whether a local chart looks like HashiCorp's.
+
+    Either values.yaml has a section unique to that chart, or `home` is consul.io and values.yaml is empty or has
+    `global` or `server`.
+    """
     name = repository.resolve(directory, "values.yaml")
     text = (repository.read_text(name) if name else None) or ""
     if re.search(r"(?m)^(?:connectInject|syncCatalog|meshGateway):", text):
@@ -106,7 +110,7 @@ def is_consul_release(repository: Repository, identity: ChartIdentity, layers: I
 
 
 def has_other_consul_chart(repository: Repository) -> bool:
-    """Return whether a repository installs Bitnami's chart named `consul`, or contains a home-made one."""
+    """Return whether a repository installs Bitnami's `consul` chart or contains a custom chart named `consul`."""
     for name in repository.find_files((".tf", ".yaml", ".yml"), "consul"):
         text = repository.read_text(name) or ""
         if re.search(r"bitnami(?:charts)?/consul|charts\.bitnami\.com", text):
@@ -118,6 +122,6 @@ def has_other_consul_chart(repository: Repository) -> bool:
 
 
 def normalize_version(version: Any) -> str | None:
-    """Return a chart version or range as `Deployment.chart_version` holds it, or None if it is blank."""
+    """Strip whitespace and a leading `v` from a chart version or range. Return None if it is blank."""
     text = "" if version is None else str(version).strip()
     return re.sub(r"^v(?=\d)", "", text) or None

@@ -183,7 +183,7 @@ def find_outer_key(data: Mapping[str, Any]) -> str | None:
 
 
 def is_likely_consul_file(file: Path, data: Mapping[str, Any], top: Path) -> bool:
-    """Return whether an uncertain file below `top` is likely enough to be Consul's to check, though not to modify."""
+    """Return whether an uncertain file below `top` probably holds Consul values and should be checked."""
     classified = collect_key_evidence(data)
     matching = (*classified.distinctive, *classified.shared)
     fits = len(matching) >= len(classified.foreign) and any(path[0] in _MAIN_SECTIONS for path in matching)
@@ -280,6 +280,7 @@ def collect_key_evidence(data: Mapping[str, Any]) -> KeyEvidence:
 
 
 def _classify_keys(data: Mapping[str, Any], path: KeyPath) -> Iterator[tuple[KeyPath, str]]:
+    """Yield each key path with its category: "distinctive", "shared" or "foreign"."""
     for key, value in data.items():
         key_path = (*path, key)
         if not path and key.startswith("x-"):

@@ -10,7 +10,7 @@ Tool = Literal["terraform", "flux", "argocd", "helmfile", "kustomize", "k3s", "u
 
 
 class Unknown(NamedTuple):
-    """A value that the repository does not determine, and why. The path `()` is a source that may set any key."""
+    """A value that cannot be resolved from the repository, and why. The path `()` means that any key may be set."""
 
     path: KeyPath
     span: Span
@@ -55,7 +55,7 @@ class Deployment:
 
 
 class Discovery(NamedTuple):
-    """What a reader found in a repository."""
+    """The deployments in a repository, the values files of other charts, and any read errors."""
 
     deployments: tuple[Deployment, ...] = ()
     # values files of other charts' releases, which are never Consul's

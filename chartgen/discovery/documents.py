@@ -36,7 +36,7 @@ class Document:
         self.findings: Sequence[Finding] = redact_findings([*map(self.text.locate_finding, findings)], [text])
         self.spans = {path: self.text.locate(span) for path, span in self._reader.spans.items()}
         self.value_spans = {path: self.text.locate(span) for path, span in self._reader.value_spans.items()}
-        self.unknown_blocks = [unknown for block in blocks.items() for unknown in self._place_block(*block)]
+        self.unknown_blocks = [unknown for block in blocks.items() for unknown in self._infer_unknown_paths(*block)]
 
     def get(self, path: KeyPath) -> Any:
         """Return the value at a path, or None if it is missing or a string that is partly unknown."""
@@ -56,6 +56,7 @@ class Document:
         return self._split_block_scalar(path, value) or self.text.split_markers(value, self.value_spans[path])
 
     def _split_block_scalar(self, path: KeyPath, value: str) -> list[Segment]:
+        """Return the lines of a literal block scalar as segments, or [] for any other scalar."""
         header, lines = self._reader.value_spans[path], self._reader.text.lines
         if not re.match(r"(?:[&!]\S*\s+)*\|", header.text[header.column - 1 :]):
             return []
@@ -67,8 +68,8 @@ class Document:
             segments += self.text.slice(start, self.text.get_offset(number + 1))
         return segments
 
-    def _place_block(self, number: int, line: str) -> Iterator[Unknown]:
-        """Yield the values that an unknown line may set: its parent by indentation, and an empty key above it."""
+    def _infer_unknown_paths(self, number: int, line: str) -> Iterator[Unknown]:
+        """Yield the values that an unknown line may set: the enclosing map or list, and an empty key above it."""
         segment = self.text.find_unknown(line)
         strings = (value for _, value in tree.walk(self.data) if isinstance(value, str))
         if segment is None or any(line.strip()[1:] in string for string in strings):
@@ -77,13 +78,13 @@ class Document:
         indent = len(line) - len(line.lstrip())
         above = [(span.line, len(path), path) for path, span in self._reader.spans.items() if span.line < number]
         previous = max(above, key=lambda entry: entry[:2])[2] if above else ()
-        parent = next((path for path in tree.iter_ancestors(previous) if self._is_parent(path, indent)), ())
+        parent = next((path for path in tree.iter_ancestors(previous) if self._is_parent_of_indent(path, indent)), ())
         yield Unknown(parent, segment.span, segment.reason)
         value = tree.get_value(self.data, previous)
         if previous != parent and (value in (None, "") or (isinstance(value, str) and "\n" in value)):
             yield Unknown(previous, segment.span, segment.reason)
 
-    def _is_parent(self, path: KeyPath, indent: int) -> bool:
+    def _is_parent_of_indent(self, path: KeyPath, indent: int) -> bool:
         """Return whether a line with this indentation is nested in the value at a path."""
         span = self._reader.spans.get(path)
         is_item = isinstance(path[-1], int)

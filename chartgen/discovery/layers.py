@@ -91,7 +91,7 @@ def extract_layer(document: Document, path: KeyPath) -> Layer:
 
 
 def _select_findings(document: Document, path: KeyPath) -> Sequence[Finding]:
-    """Return the findings of parsing that are about the value at a path."""
+    """Return the parse findings that are located in the value at `path`."""
     if not path or not document.is_valid or not document.findings:
         return document.findings
     spans = (*document.spans.items(), *document.value_spans.items())
@@ -104,6 +104,7 @@ def _select_findings(document: Document, path: KeyPath) -> Sequence[Finding]:
 
 
 def _locate_value(document: Document, path: KeyPath, value: Any) -> LocatedValue:
+    """Convert the value at a path of a document to a `LocatedValue`, recursively."""
     key_span = document.get_span(path)
     span, unknown = document.value_spans.get(path, key_span), document.text.find_unknown(value)
     if isinstance(value, list):
@@ -114,7 +115,7 @@ def _locate_value(document: Document, path: KeyPath, value: Any) -> LocatedValue
         value = {key: _locate_value(document, (*path, key), value[key]) for key in known_keys}
     if unknown is None:
         return LocatedValue(value, span, key_span)
-    return LocatedValue(value, unknown.span, key_span, unknown.reason or "it is computed")
+    return LocatedValue(value, unknown.span, key_span, unknown.reason or "the value is computed")
 
 
 def build_data_layer(name: str, root: LocatedValue) -> Layer:
@@ -167,7 +168,10 @@ def _truncate_at_list(path: KeyPath) -> KeyPath:
 def parse_assignment_layer(
     key: Segment, value: Segment, kind: AssignmentKind = "set", *, is_sensitive: bool = False
 ) -> Layer:
-    """Parse `key=value` as Helm parses the flag `kind`. The caller applies its tool's own escaping first."""
+    """Parse `key=value` as Helm parses `--set`, `--set-string` or `--set-literal`, depending on `kind`.
+
+    The caller applies the deployment tool's escaping first.
+    """
     if key.text is None:
         return build_unknown_layer(key.span, key.reason)
     text = AssembledText([key, Segment("=", value.span), value])

@@ -57,7 +57,7 @@ def may_contain_consul(repository: Repository, directory: str, parents: tuple[st
         may_contain_consul(repository, dependency.directory, (*parents, directory))
         if dependency.directory
         else _identify_dependency(dependency.entry).kind != "other"
-        for dependency in _list_dependencies(repository, directory)
+        for dependency in _iter_dependencies(repository, directory)
     )
 
 
@@ -77,9 +77,9 @@ def find_chart_uses(
             base = subchart_values.select_edited_values(base, identity.version)
         layers = [base, *overrides]
     uses = [ChartUse(identity, tuple(layers))] if identity.kind == "official" else []
-    dependencies = list(_list_dependencies(repository, directory))
+    dependencies = list(_iter_dependencies(repository, directory))
     for dependency in dependencies:
-        if _is_enabled(dependency.entry, layers):
+        if _is_dependency_enabled(dependency.entry, layers):
             uses += _find_dependency_uses(repository, dependency, layers, (*parents, directory), len(dependencies) > 1)
     for use in uses:
         own_paths = _find_template_paths(repository, directory, use.prefix)
@@ -94,6 +94,7 @@ def _find_dependency_uses(
     parents: tuple[str, ...],
     has_siblings: bool,
 ) -> Iterator[ChartUse]:
+    """Yield each instance of HashiCorp's chart in one dependency, with the values that the parent passes."""
     key, entry, directory = dependency
     identity = _identify_dependency(entry)
     if not directory and identity.kind == "other":
@@ -109,7 +110,7 @@ def _find_dependency_uses(
             yield use._replace(layers=own_layers, prefix=prefix, span=entry.span)
 
 
-def _list_dependencies(repository: Repository, directory: str) -> Iterator[_Dependency]:
+def _iter_dependencies(repository: Repository, directory: str) -> Iterator[_Dependency]:
     """Yield the declared dependencies, and the charts in `charts/`, which Helm installs without a declaration."""
     names = (repository.normalize(f"{directory}/{name}") for name in ("Chart.yaml", "requirements.yaml"))
     metadata, requirements = (read_node(repository, name) for name in names)
@@ -140,10 +141,10 @@ def _list_conditions(entry: Node) -> list[KeyPath]:
     return [tuple(path.strip().split(".")) for path in (entry.get("condition").text or "").split(",")]
 
 
-def _is_enabled(entry: Node, layers: Sequence[Layer]) -> bool:
-    """Evaluate a dependency's `condition`, and then its `tags`. A condition that may be true counts as true."""
+def _is_dependency_enabled(entry: Node, layers: Sequence[Layer]) -> bool:
+    """Return whether a dependency's `condition` and `tags` enable it. An unknown value counts as true."""
 
-    def look_up(path: KeyPath) -> Any:
+    def look_up_value(path: KeyPath) -> Any:
         for layer in reversed(layers):
             if any(unknown.path == path[: len(unknown.path)] for unknown in layer.unknown):
                 return True
@@ -151,13 +152,13 @@ def _is_enabled(entry: Node, layers: Sequence[Layer]) -> bool:
                 return tree.get_value(layer.source.data, path)
         return None
 
-    conditions = [value for value in map(look_up, _list_conditions(entry)) if isinstance(value, bool)]
-    tags = [look_up(("tags", tag.text or "")) for tag in entry.get("tags").items]
+    conditions = [value for value in map(look_up_value, _list_conditions(entry)) if isinstance(value, bool)]
+    tags = [look_up_value(("tags", tag.text or "")) for tag in entry.get("tags").items]
     return conditions[0] if conditions else True in tags or False not in tags
 
 
 def _find_template_paths(repository: Repository, directory: str, prefix: tuple[str, ...]) -> set[KeyPath]:
-    """Return the paths below `prefix` and in `global` that a chart's own templates read."""
+    """Return the key paths under `prefix` or `global` that the templates in a chart directory read."""
     pattern = rf"\.Values(?:{re.escape('.'.join(('', *prefix)))}|(?=\.global\.))\.([\w.]+)"
     texts = (repository.read_text(name) or "" for name in repository.list_directory(f"{directory}/templates"))
     return {tuple(path.split(".")) for text in texts for path in re.findall(pattern, text)}

@@ -72,7 +72,7 @@ def _detect_kustomization(user: Mapping[str, Any], name: str) -> Finding | None:
 
 
 def _is_kustomization(data: Mapping[str, Any], name: str) -> bool:
-    """Return whether a file is kustomize's, which needs neither `apiVersion` nor `kind`."""
+    """Return whether a file is a kustomization, judging by its name, `helmCharts` or `apiVersion`."""
     is_named = PurePath(name).name in ("kustomization.yaml", "kustomization.yml", "Kustomization")
     return is_named or "helmCharts" in data or str(data.get("apiVersion")).startswith("kustomize.config.k8s.io/")
 
@@ -133,6 +133,7 @@ def _report_other_chart(chart: str, keys: Sequence[str], prefix: tuple[str, ...]
 
 
 def _report_parent_chart(path: tuple[str, ...], values: Mapping[str, Any], parent_global: Any, file: str) -> Finding:
+    """Return the finding for values nested under a parent chart's key, with a yq command to extract them."""
     key, yq_expression = ".".join(path), "." + "".join(f'["{part}"]' for part in path)
     if "enabled" in values:
         # `enabled` is the parent chart's condition for the dependency

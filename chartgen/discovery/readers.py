@@ -39,7 +39,9 @@ def discover_deployments(repository: Repository) -> Discovery:
     """Run each reader that has candidate files, and combine the results in the order of their locations."""
     results = list(_run_readers(repository))
     deployments = [_attach_lines(repository, deployment) for result in results for deployment in result.deployments]
-    deployments = [deployment for deployment in deployments if not _is_deployed_by_other(deployment, deployments)]
+    deployments = [
+        deployment for deployment in deployments if not _is_installed_by_other_deployment(deployment, deployments)
+    ]
     own_files = {name for deployment in deployments for name in deployment.files}
     foreign_files = frozenset(name for result in results for name in result.foreign_files)
     values_files = {
@@ -62,7 +64,7 @@ def _run_readers(repository: Repository) -> Iterator[Discovery]:
             yield import_module(f"chartgen.discovery.{reader.module}").read_deployments(repository)
 
 
-def _is_deployed_by_other(deployment: Deployment, deployments: list[Deployment]) -> bool:
+def _is_installed_by_other_deployment(deployment: Deployment, deployments: list[Deployment]) -> bool:
     """Return whether a deployment is only a chart in the repository that another deployment installs."""
     if deployment.tool not in ("umbrella", "vendored"):
         return False
@@ -73,13 +75,16 @@ def _is_deployed_by_other(deployment: Deployment, deployments: list[Deployment])
 
 
 def _attach_lines(repository: Repository, deployment: Deployment) -> Deployment:
-    """Give embedded layers the lines of their files, for ignore comments, and complete the deployment's files."""
+    """Return a deployment with all its files listed, and with source lines attached to its embedded layers.
 
-    def attach(layer: Layer) -> Layer:
+    Ignore comments are read from these lines.
+    """
+
+    def attach_to_layer(layer: Layer) -> Layer:
         text = repository.read_text(layer.source.name) if layer.source.is_embedded else None
         return layer if text is None else layer._replace(source=layer.source._replace(lines=text.split("\n")))
 
     files = {*deployment.files, deployment.span.source, *(layer.source.name for layer in deployment.layers)}
     if deployment.chart_version_span:
         files.add(deployment.chart_version_span.source)
-    return replace(deployment, layers=tuple(map(attach, deployment.layers)), files=frozenset(files))
+    return replace(deployment, layers=tuple(map(attach_to_layer, deployment.layers)), files=frozenset(files))

@@ -27,7 +27,7 @@ class Repository:
         self._listed: set[str] = set()
 
     def overlay(self, buffers: Mapping[str, str]) -> "Repository":
-        """Return a copy with more buffers, which neither lists nor reads again what this repository has."""
+        """Return a copy with more unsaved buffers, reusing the cached file list and file contents."""
         added = {self.normalize(path): _normalize_text(text) for path, text in buffers.items()}
         overlaid = self.limit_to({*self.files, *filter(self.contains, added)})
         overlaid._buffers = {**self._buffers, **added}
@@ -41,12 +41,12 @@ class Repository:
         return limited
 
     def _find_root(self) -> Path:
-        """Return the root, spelled like `directory` if that was reached through a symlink."""
+        """Return the repository root, without resolving symlinks in the given directory if possible."""
         start = Path(os.path.normpath(self._directory.absolute()))
         return next((path for path in (start, *start.parents) if path.resolve() == self._real_root), self._real_root)
 
     def normalize(self, path: str | Path) -> str:
-        """Return the name of a path that is absolute or relative to the current directory."""
+        """Convert a path to the normalized file name that findings show."""
         name = os.path.normpath(Path.cwd() / path) if self._directory.is_absolute() else os.path.relpath(path or ".")
         return name.replace(os.sep, "/")
 

@@ -1,4 +1,4 @@
-"""Text that is assembled from pieces of files, such as an expanded template, and the way back to those pieces."""
+"""Text that is assembled from pieces of files, such as an expanded template, with the source location of each piece."""
 
 import re
 from bisect import bisect_right
@@ -105,6 +105,7 @@ class AssembledText:
 
 
 def _slice_segment(segment: Segment, start: int, end: int) -> Segment:
+    """Return a substring of a segment, with a narrower span if the text appears verbatim in the file."""
     text, span, _ = segment
     if text is None:
         return segment

@@ -23,9 +23,9 @@ class Snapshot(NamedTuple):
         return take_snapshot(self.repository.overlay(texts))
 
     def narrow(self, names: Collection[str]) -> "Snapshot":
-        """Return a snapshot with only what the deployments of these files need, for which `overlay` is fast.
+        """Return a snapshot limited to the directories of these files' deployments, so that `overlay` is fast.
 
-        Return this snapshot if those deployments depend on anything outside their own directories.
+        Return this snapshot if the deployments depend on files in other directories.
         """
         deployments = self.list_deployments(names)
         needed = {*names, *(name for deployment in deployments for name in deployment.files)}

@@ -16,7 +16,7 @@ def extract_subchart_layers(
 ) -> list[Layer]:
     """Return the values under `key`, followed by the parent's `global`, which takes precedence.
 
-    If the subchart has siblings, an unknown key at any depth of `global` may be theirs; otherwise only a top-level one.
+    If the subchart has siblings, drop unknown keys at any depth of `global`; otherwise drop only top-level keys.
     """
     own = [_extract_section(layer, key) for layer in layers]
     shared = [_extract_globals(layer, version, None if has_siblings else 2) for layer in layers]
@@ -41,21 +41,21 @@ def _extract_globals(layer: Layer, version: str | None, depth: int | None) -> La
 
 
 def remove_custom_keys(layers: Iterable[Layer], paths: Iterable[KeyPath], version: str | None) -> tuple[Layer, ...]:
-    """Remove those of the paths that a version of the chart does not have, because something else reads them."""
+    """Remove each key in `paths` from the layers unless chart `version` has that key."""
     custom = {key for path in paths if (key := _find_custom_key(path, version))}
 
-    def remove(layer: Layer) -> Layer:
+    def remove_from_layer(layer: Layer) -> Layer:
         data = layer.source.data
         for path in custom:
             data = tree.remove_value(data, path)
         kept = _move_paths(layer, lambda path: path if custom.isdisjoint(tree.iter_ancestors(path)) else None)
         return kept._replace(source=kept.source._replace(data=data))
 
-    return tuple(map(remove, layers))
+    return tuple(map(remove_from_layer, layers))
 
 
 def _find_custom_key(path: KeyPath, version: str | None) -> KeyPath | None:
-    """Return the start of a path, up to its first key that the chart does not have."""
+    """Return the shortest prefix of `path` that is not a key of the chart, or None."""
     recorded = chart_versions.find_version(version or "")
     for start in reversed([*tree.iter_ancestors(path)]):
         if recorded and chart_versions.list_versions_with_key(start):
@@ -82,7 +82,7 @@ def select_edited_values(layer: Layer, version: str | None) -> Layer:
 
 
 def _move_paths(layer: Layer, move: _MovePath) -> Layer:
-    """Move the paths of everything in a layer except its data."""
+    """Apply `move` to the key paths of a layer's spans, assignments and unknown values, but not to its data."""
 
     def move_spans(spans: Mapping[KeyPath, Span]) -> dict[KeyPath, Span]:
         return {moved: span for path, span in spans.items() if (moved := move(path))}

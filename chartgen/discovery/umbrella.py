@@ -29,6 +29,7 @@ def _is_subchart(name: str, metadata_files: list[str]) -> bool:
 
 
 def _read_chart(repository: Repository, metadata_file: str) -> Iterator[Deployment]:
+    """Yield a local chart's deployments for each environment file, or for values.yaml if there are none."""
     directory, name = get_directory(metadata_file), read_node(repository, metadata_file).get("name")
     is_deployed = False
     for file in _find_environment_files(repository, directory):

@@ -28,7 +28,7 @@ def find_git_root(directory: Path) -> Path | None:
 
 
 def is_project_directory(directory: Path) -> bool:
-    """Return whether a directory's repository may be searched unasked, unlike a home directory or one above it."""
+    """Return whether a directory is safe to search: its repository must not contain the home directory."""
     return not Path.home().is_relative_to(find_git_root(directory) or directory.resolve())
 
 
@@ -45,10 +45,11 @@ def walk_files(directory: Path, *, skip_unreadable: bool = False) -> Iterator[Pa
         if parent.is_relative_to(root)
         for ignore_file in _read_gitignore(parent, f"{start.relative_to(parent).as_posix()}/")
     ]
-    return _walk(directory, ignore_files, skip_unreadable)
+    return _walk_directory(directory, ignore_files, skip_unreadable)
 
 
-def _walk(directory: Path, ignore_files: Sequence[_IgnoreFile], skip_unreadable: bool) -> Iterator[Path]:
+def _walk_directory(directory: Path, ignore_files: Sequence[_IgnoreFile], skip_unreadable: bool) -> Iterator[Path]:
+    """Yield the files under a directory recursively, applying each .gitignore on the way."""
     if skip_unreadable and not os.access(directory, os.R_OK | os.X_OK):
         return
     with os.scandir(directory) as scan:
@@ -65,7 +66,7 @@ def _walk(directory: Path, ignore_files: Sequence[_IgnoreFile], skip_unreadable:
                 yield path
         elif not _is_ignored(f"{name}/", ignore_files) and not (os.access(path, os.X_OK) and is_compiled_chart(path)):
             nested = [_IgnoreFile(patterns, f"{prefix}{name}/") for patterns, prefix in ignore_files]
-            yield from _walk(path, nested, skip_unreadable)
+            yield from _walk_directory(path, nested, skip_unreadable)
 
 
 def _read_gitignore(directory: Path, prefix: str) -> list[_IgnoreFile]:

@@ -160,18 +160,20 @@ def build_node_layers(node: Node) -> list[Layer]:
     if node.replacement is None:
         return [extract_layer(node.document, node.path)] if node.is_set else []
     names = dict.fromkeys(descendant.document.name for descendant in node.walk())
-    return [build_data_layer(name, _locate(node, name)) for name in names]
+    return [build_data_layer(name, _to_located_value(node, name)) for name in names]
 
 
-def _locate(node: Node, name: str | None) -> LocatedValue:
-    """Return the part of a node that is written in the file `name`, or all of it for None."""
+def _to_located_value(node: Node, name: str | None) -> LocatedValue:
+    """Convert a node to a `LocatedValue`, keeping only the entries written in file `name` unless it is None."""
     if node.unknown:
         return LocatedValue(None, node.unknown.span, node.span, node.unknown.reason)
     value = node.value
     if isinstance(value, Mapping):
-        value = {key: _locate(entry, name) for key, entry in node.entries.items() if _is_written_in(entry, name)}
+        value = {
+            key: _to_located_value(entry, name) for key, entry in node.entries.items() if _is_written_in(entry, name)
+        }
     elif isinstance(value, list):
-        value = [_locate(item, None) for item in node.items]
+        value = [_to_located_value(item, None) for item in node.items]
     reasons = (block.reason for block in node.document.unknown_blocks if block.path == node.path)
     return LocatedValue(value, node.value_span, node.span, next(reasons, ""))
 

@@ -24,15 +24,15 @@ _MAX_APPLICATIONS = 1_000
 
 def expand_application_set(repository: Repository, spec: Node) -> Iterator[Node]:
     """Yield the template of an ApplicationSet once for each set of parameters."""
-    expander = _Expander(repository, is_go_template=spec.get("goTemplate").value is True)
+    expander = _GeneratorExpander(repository, is_go_template=spec.get("goTemplate").value is True)
     for generator in spec.get("generators").items:
         template = spec.get("template")
         for options in generator.entries.values():
             template = merge_nodes(template, options.get("template")) if options.get("template").entries else template
-        for parameters in islice(expander.generate(generator), _MAX_APPLICATIONS):
-            application = expander.substitute(template, parameters)
+        for parameters in islice(expander.generate_parameters(generator), _MAX_APPLICATIONS):
+            application = expander.substitute_parameters(template, parameters)
             if spec.get("templatePatch").is_set:
-                patch = expander.substitute(spec.get("templatePatch"), parameters)
+                patch = expander.substitute_parameters(spec.get("templatePatch"), parameters)
                 application = _apply_template_patch(application, patch)
             yield application
 
@@ -42,14 +42,14 @@ def _apply_template_patch(application: Node, patch: Node) -> Node:
     return merge_nodes(application, Node(document)) if Node(document).entries else application
 
 
-class _Expander:
+class _GeneratorExpander:
     def __init__(self, repository: Repository, *, is_go_template: bool) -> None:
         self._repository, self._is_go_template = repository, is_go_template
 
-    def substitute(self, node: Node, parameters: Parameters) -> Node:
+    def substitute_parameters(self, node: Node, parameters: Parameters) -> Node:
         """Expand the templates in every string of a node."""
 
-        def look_up(match: re.Match[str], span: Span) -> Segment:
+        def look_up_parameter(match: re.Match[str], span: Span) -> Segment:
             name = match[1].strip()
             value = parameters.get(name) or get_field(parameters, re.findall(r"[^.\[\]]+", name))
             if name == "path" and isinstance(value, Mapping):
@@ -58,44 +58,50 @@ class _Expander:
                 return value.segment
             return Segment(value if isinstance(value, str) else None, span, f"a generator supplies {name}")
 
-        def expand(string: Node) -> Node:
+        def expand_string(string: Node) -> Node:
             if self._is_go_template:
                 return string.with_scalar(expand_template(string.segments, parameters))
-            return string.with_scalar(replace_matches(string.segments, r"\{\{(.*?)\}\}", look_up))
+            return string.with_scalar(replace_matches(string.segments, r"\{\{(.*?)\}\}", look_up_parameter))
 
-        return node.rewrite_strings("{{", expand)
+        return node.rewrite_strings("{{", expand_string)
 
-    def generate(self, generator: Node) -> Iterator[Parameters]:
+    def generate_parameters(self, generator: Node) -> Iterator[Parameters]:
         """Yield the parameters of each Application, or one empty set if the repository does not determine them."""
         if elements := generator.get("list", "elements").items:
             yield from (element.entries for element in elements)
         elif len(factors := generator.get("matrix", "generators").items) == 2:
-            for first in self.generate(factors[0]):
-                yield from ({**second, **first} for second in self.generate(self.substitute(factors[1], first)))
+            for first in self.generate_parameters(factors[0]):
+                yield from (
+                    {**second, **first}
+                    for second in self.generate_parameters(self.substitute_parameters(factors[1], first))
+                )
         elif generator.get("merge", "generators").items:
-            yield from self._merge(generator.get("merge"))
+            yield from self._merge_generators(generator.get("merge"))
         else:
             options = next((node for key, node in generator.entries.items() if key != "selector"), generator)
-            for parameters in list(self._read_git(generator.get("git"))) or [{}]:
-                yield {"values": self.substitute(options.get("values"), parameters), **parameters}
+            for parameters in list(self._run_git_generator(generator.get("git"))) or [{}]:
+                yield {"values": self.substitute_parameters(options.get("values"), parameters), **parameters}
 
-    def _merge(self, options: Node) -> Iterator[Parameters]:
-        def get_key(parameters: Parameters) -> list[Any]:
+    def _merge_generators(self, options: Node) -> Iterator[Parameters]:
+        """Yield the parameters of a `merge` generator, with the overrides whose merge keys match."""
+
+        def get_merge_key(parameters: Parameters) -> list[Any]:
             values = (get_field(parameters, (key.text or "").split(".")) for key in options.get("mergeKeys").items)
             return [value.text if isinstance(value, Node) else value for value in values]
 
         base, *others = options.get("generators").items
-        overrides = [parameters for other in others for parameters in self.generate(other)]
-        for parameters in self.generate(base):
-            key, merged = get_key(parameters), dict(parameters)
+        overrides = [parameters for other in others for parameters in self.generate_parameters(other)]
+        for parameters in self.generate_parameters(base):
+            key, merged = get_merge_key(parameters), dict(parameters)
             for override in overrides:
-                if UNKNOWN in (*key, *get_key(override)):
+                if UNKNOWN in (*key, *get_merge_key(override)):
                     merged |= dict.fromkeys(override, UNKNOWN)
-                elif get_key(override) == key:
+                elif get_merge_key(override) == key:
                     merged |= override
             yield merged
 
-    def _read_git(self, options: Node) -> Iterator[Parameters]:
+    def _run_git_generator(self, options: Node) -> Iterator[Parameters]:
+        """Yield the parameters of a `git` generator for each matching directory or file."""
         if not options.is_set:
             return
         root = PurePosixPath(self._repository.root)
@@ -103,19 +109,20 @@ class _Expander:
         files = [path.relative_to(root) for path in paths if path.is_relative_to(root)]
         directories = sorted({parent for file in files for parent in file.parents[:-1]})
         for directory in _select_paths(directories, options.get("directories")):
-            yield {"path": _describe_directory(directory)}
+            yield {"path": _build_path_parameters(directory)}
         for file in _select_paths(files, options.get("files")):
             content = read_node(self._repository, str(root / file))
-            path = {**_describe_directory(file.parent), "filename": file.name}
+            path = {**_build_path_parameters(file.parent), "filename": file.name}
             yield from ({**item.entries, "path": path} for item in content.items or [content])
 
 
 def _select_paths(paths: list[PurePosixPath], rules: Node) -> list[PurePosixPath]:
+    """Return the paths that match at least one include glob and no exclude glob."""
     globs = [(compile_glob(rule.get("path").text or ""), rule.get("exclude").value is True) for rule in rules.items]
     return [path for path in paths if {excludes for glob, excludes in globs if glob.fullmatch(str(path))} == {False}]
 
 
-def _describe_directory(directory: PurePosixPath) -> Parameters:
+def _build_path_parameters(directory: PurePosixPath) -> Parameters:
     return {
         "path": str(directory),
         "basename": directory.name,

@@ -25,7 +25,7 @@ from chartgen.discovery.yaml_nodes import Node, build_node_layers, get_first_set
 
 
 def read_deployments(repository: Repository) -> Discovery:
-    """Return the deployments among the Helm sources of Applications."""
+    """Return the Consul deployments that Argo CD Applications and ApplicationSets declare."""
     manifests = ManifestReader(repository, dict.fromkeys(("Application", "ApplicationSet"), "argoproj.io"))
     objects = [item for build in OverlayBuilder(manifests).build_remaining() for item in build]
     releases = [release for item in objects for release in _read_releases(repository, item)]
@@ -33,6 +33,7 @@ def read_deployments(repository: Repository) -> Discovery:
 
 
 def _read_releases(repository: Repository, item: KubernetesObject) -> Iterator[Release]:
+    """Yield a release for each chart source of an Application or ApplicationSet."""
     is_set = item.kind == "ApplicationSet"
     for node in expand_application_set(repository, item.node.get("spec")) if is_set else [item.node]:
         name = node.get("metadata", "name").text if is_set else item.name
@@ -50,17 +51,18 @@ def _read_releases(repository: Repository, item: KubernetesObject) -> Iterator[R
                 namespace=get_first_set(source.get("helm", "namespace"), spec.get("destination", "namespace")).text,
                 files=frozenset(node.document.name for node in source.walk()),
             )
-            yield _read_source(repository, source, deployment)
+            yield _read_application_source(repository, source, deployment)
 
 
-def _read_source(repository: Repository, source: Node, deployment: Deployment) -> Release:
+def _read_application_source(repository: Repository, source: Node, deployment: Deployment) -> Release:
+    """Return the Helm release for one entry of an Application's `sources`."""
     helm, chart = source.get("helm"), _identify_chart(repository, source)
     files = [
         (name, path)
         for path in helm.get("valueFiles").items
         # a remote chart's own values.yaml holds its defaults
         if isinstance(chart, str) or path.text not in ("values.yaml", "./values.yaml")
-        for name in _resolve_files(repository, path, chart)
+        for name in _resolve_values_files(repository, path, chart)
     ]
 
     def read_layers() -> Iterator[Layer]:
@@ -86,7 +88,7 @@ def _identify_chart(repository: Repository, source: Node) -> Chart:
     return identify_git_chart(repository, url, source.get("path"), revision)
 
 
-def _resolve_files(repository: Repository, path: Node, chart: Chart) -> list[str | None]:
+def _resolve_values_files(repository: Repository, path: Node, chart: Chart) -> list[str | None]:
     """Return the files that an entry of `valueFiles` names. None is a file in another repository."""
     text = path.text or ""
     if not text or "://" in text or "$ARGOCD_" in text:
@@ -111,14 +113,15 @@ def _read_parameters(helm: Node) -> Iterator[Layer]:
         for parameter in helm.get("parameters").items
     }
     for (is_string, _), parameter in sorted(parameters.items(), key=lambda entry: entry[0][0]):
-        key, value = parameter.get("name").segment, _escape_value(parameter.get("value").segment)
+        key, value = parameter.get("name").segment, _escape_parameter_value(parameter.get("value").segment)
         yield parse_assignment_layer(key, value, "set-string" if is_string else "set")
     for parameter in helm.get("fileParameters").items:
-        content = Segment(None, parameter.get("path").value_span, "it is the content of a file")
+        content = Segment(None, parameter.get("path").value_span, "the value is read from a file")
         yield parse_assignment_layer(parameter.get("name").segment, content)
 
 
-def _escape_value(value: Segment) -> Segment:
+def _escape_parameter_value(value: Segment) -> Segment:
+    """Escape commas as Argo CD does. A value that uses a build environment variable becomes unknown."""
     if value.text is None or re.search(r"\$\{?(?:ARGOCD|KUBE)_", value.text):
         return Segment(None, value.span, value.reason or "Argo CD substitutes its build environment")
     is_list = value.text.startswith("{") and value.text.endswith("}")

@@ -25,10 +25,10 @@ _MAX_RELEASE_NAME_LENGTH = 53
 
 
 def read_deployments(repository: Repository) -> Discovery:
-    """Return the deployments among HelmReleases, once for each overlay that changes them."""
+    """Return the Consul deployments that HelmReleases declare, one for each distinct overlay."""
     objects = FluxObjects(repository)
     releases = [
-        _HelmRelease(objects, build, item).read()
+        _HelmRelease(objects, build, item).read_release()
         for build in objects.builds
         for item in build.objects
         if item.kind == "HelmRelease"
@@ -43,10 +43,10 @@ class _HelmRelease:
         self._objects, self._build, self._item, self._repository = objects, build, item, objects.repository
         self._variables = objects.read_variables(build)
         self._spec = self._variables.substitute_node(item.node.get("spec"))
-        self._namespace = self._substitute(item.namespace)
+        self._namespace = self._substitute_variables(item.namespace)
         self._chart_spec, self._source = self._find_chart()
 
-    def read(self) -> Release:
+    def read_release(self) -> Release:
         target = self._spec.get("targetNamespace")
         deployment = Deployment(
             "flux",
@@ -56,21 +56,22 @@ class _HelmRelease:
             namespace=target.text if target.value or target.unknown else self._namespace,
             files=frozenset(node.document.name for node in self._spec.walk()),
         )
-        sources = [(self._find(reference), reference) for reference in self._spec.get("valuesFrom").items]
+        sources = [(self._find_object(reference), reference) for reference in self._spec.get("valuesFrom").items]
         files = [get_generator_file(source, _get_values_key(reference)) for source, reference in sources if source]
         files += map(self._find_chart_file, self._list_chart_files())
         return Release(deployment, self._identify_chart(), self._read_layers, files)
 
-    def _substitute(self, text: str | None) -> str | None:
+    def _substitute_variables(self, text: str | None) -> str | None:
         node = self._item.node
         return text and self._variables.substitute_node(node.with_scalar([Segment(text, node.span)])).text
 
-    def _find(self, reference: Node, namespace: str | None = None) -> KubernetesObject | None:
+    def _find_object(self, reference: Node, namespace: str | None = None) -> KubernetesObject | None:
         return self._objects.find_object(reference, namespace or self._item.namespace, self._build)
 
     def _compute_release_name(self) -> str | None:
+        """Return the Helm release name that Flux will use, or None if it is unknown."""
         explicit, target = self._spec.get("releaseName"), self._spec.get("targetNamespace")
-        name = self._substitute(self._item.name)
+        name = self._substitute_variables(self._item.name)
         if explicit.value or explicit.unknown:
             return explicit.text
         if name is None or target.unknown:
@@ -87,13 +88,14 @@ class _HelmRelease:
     def _find_chart(self) -> tuple[Node, KubernetesObject | None]:
         """Return the spec of the HelmChart, whether it is inline or an object, and the source of the chart."""
         spec, namespace = self._spec.get("chart", "spec"), None
-        if referenced := self._find(self._spec.get("chartRef")):
+        if referenced := self._find_object(self._spec.get("chartRef")):
             if referenced.kind != "HelmChart":
                 return spec, referenced
             spec, namespace = self._variables.substitute_node(referenced.node.get("spec")), referenced.namespace
-        return spec, self._find(spec.get("sourceRef"), namespace)
+        return spec, self._find_object(spec.get("sourceRef"), namespace)
 
     def _identify_chart(self) -> Chart:
+        """Identify the chart from its OCI, Git or Helm repository source."""
         chart, reference = self._chart_spec.get("chart"), self._chart_spec.get("sourceRef")
         source = self._variables.substitute_node(self._source.node.get("spec")) if self._source else reference
         url, revision = source.get("url").text, get_first_set(source.get("ref", "semver"), source.get("ref", "tag"))
@@ -124,15 +126,17 @@ class _HelmRelease:
         )
 
     def _read_layers(self) -> Iterator[Layer]:
+        """Yield the layers from the chart's values files, `valuesFrom` and `values`, in that order."""
         for file in self._list_chart_files():
             if (name := self._find_chart_file(file)) or file.text != "values.yaml":
                 yield read_file_layer(self._repository, name, file.value_span)
         for reference in self._spec.get("valuesFrom").items:
-            yield self._read_reference(reference)
+            yield self._read_values_reference(reference)
         yield from build_node_layers(self._spec.get("values"))
 
-    def _read_reference(self, reference: Node) -> Layer:
-        source, key, target = self._find(reference), _get_values_key(reference), reference.get("targetPath")
+    def _read_values_reference(self, reference: Node) -> Layer:
+        """Return the layer for one `valuesFrom` entry, which refers to a ConfigMap or Secret."""
+        source, key, target = self._find_object(reference), _get_values_key(reference), reference.get("targetPath")
         segments = self._objects.read_entry(source, key) if source else None
         if source is None or segments is None:
             label = f"{reference.get('kind').text or 'the source'} {reference.get('name').text or 'of the values'}"

@@ -28,7 +28,7 @@ class Build(NamedTuple):
 
 
 class FluxObjects:
-    """All the builds of a repository."""
+    """A repository's Flux objects, grouped by the Kustomization that applies them."""
 
     def __init__(self, repository: Repository) -> None:
         self.repository, self.manifests = repository, ManifestReader(repository, _GROUPS)
@@ -59,7 +59,7 @@ class FluxObjects:
         ):
             exact = [item for item in named if item.namespace == namespace]
             if matches := exact or [item for item in named if None in (item.namespace, namespace)]:
-                return matches[0] if all(_is_equivalent(item, matches[0]) for item in matches) else None
+                return matches[0] if all(_is_equivalent_object(item, matches[0]) for item in matches) else None
         return None
 
     def read_variables(self, build: Build) -> Variables:
@@ -78,13 +78,16 @@ class FluxObjects:
         return variables._replace(values={**variables.values, **{key: node.segment for key, node in inline.items()}})
 
     def _read_variable_source(self, source: KubernetesObject) -> Iterator[tuple[str, Segment]]:
+        """Yield (name, value) for each entry of a ConfigMap or Secret. A Secret's values are unknown."""
         for key in (*source.node.get("data").entries, *source.node.get("stringData").entries):
             segments = Variables().substitute_text(self.read_entry(source, key) or [])
             # a Secret's text must not reach the report
             is_known = len(segments) == 1 and source.kind == "ConfigMap"
             yield (
                 key,
-                segments[0] if is_known else Segment(None, source.node.span, f"it is in {source.kind} {source.name}"),
+                segments[0]
+                if is_known
+                else Segment(None, source.node.span, f"the value is in {source.kind} {source.name}"),
             )
 
     def read_entry(self, source: KubernetesObject, key: str) -> list[Segment] | None:
@@ -115,7 +118,7 @@ def _is_same_cluster(left: Build, right: Build) -> bool:
     return get_directory(left.kustomization.span.source) == get_directory(right.kustomization.span.source)
 
 
-def _is_equivalent(left: KubernetesObject, right: KubernetesObject) -> bool:
+def _is_equivalent_object(left: KubernetesObject, right: KubernetesObject) -> bool:
     if left.kind == "HelmRepository":
         return left.node.get("spec", "url").text == right.node.get("spec", "url").text
     return left.node == right.node

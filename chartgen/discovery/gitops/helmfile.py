@@ -23,7 +23,7 @@ _SUFFIXES = (".yaml", ".yml", ".gotmpl")
 
 
 def read_deployments(repository: Repository) -> Discovery:
-    """Return the deployments among the releases of helmfiles, once for each environment that changes them."""
+    """Return the Consul deployments that helmfiles declare, one for each distinct environment."""
     names = [
         name
         for name in repository.find_files(_SUFFIXES, "releases:", "helmfiles:", "bases:")
@@ -71,7 +71,7 @@ def _read_releases(state: State) -> Iterator[Release]:
     for entry in state.collect("releases"):
         release = _HelmfileRelease(state, _inherit_templates(state, entry))
         if release.is_installed():
-            yield release.read()
+            yield release.read_release()
 
 
 def _inherit_templates(state: State, entry: Node, parents: tuple[str, ...] = ()) -> Node:
@@ -97,23 +97,24 @@ class _HelmfileRelease:
     def __init__(self, state: State, entry: Node) -> None:
         self._state, self._repository, self._entry = state, state.repository, entry
         self._fields = {key.capitalize(): entry.get(key) for key in ("name", "namespace", "chart", "labels")}
-        self._fields = {key: self._expand(node) for key, node in self._fields.items()}
+        self._fields = {key: self._expand_templates(node) for key, node in self._fields.items()}
 
-    def _expand(self, node: Node) -> Node:
+    def _expand_templates(self, node: Node) -> Node:
         """Expand the release templates in a node's strings."""
         context = self._state.build_context(self._fields)
         return node.rewrite_strings("{{", lambda string: string.with_scalar(expand_template(string.segments, context)))
 
     def is_installed(self) -> bool:
+        """Return False if `installed`, `installedTemplate` or `condition` disables the release."""
         condition = (self._entry.get("condition").text or "").split(".")
-        switches = (
+        conditions = (
             self._entry.get("installed"),
             self._entry.get("installedTemplate"),
             self._state.values.get(*condition),
         )
-        return all(self._expand(switch).text != "false" for switch in switches)
+        return all(self._expand_templates(flag).text != "false" for flag in conditions)
 
-    def read(self) -> Release:
+    def read_release(self) -> Release:
         name, environment = self._fields["Name"].text, self._state.environment
         overrides = [node for part in self._state.parts if (node := part.get("namespace")).is_set]
         deployment = Deployment(
@@ -124,12 +125,13 @@ class _HelmfileRelease:
             namespace=(overrides[-1] if overrides else self._fields["Namespace"]).text,
             files=frozenset(part.document.name for part in self._state.parts),
         )
-        paths = [*self._list_values(), *self._expand(self._entry.get("secrets")).items]
+        paths = [*self._list_values_entries(), *self._expand_templates(self._entry.get("secrets")).items]
         files = [name for path in paths for name in self._state.resolve_files(path)]
         return Release(deployment, self._identify_chart(), self._read_layers, files)
 
     def _identify_chart(self) -> Chart:
-        chart, version = self._fields["Chart"].text, self._expand(self._entry.get("version"))
+        """Return the local chart's directory, the remote chart's identity, or None if the chart is unknown."""
+        chart, version = self._fields["Chart"].text, self._expand_templates(self._entry.get("version"))
         if chart is None:
             return None
         directory = self._repository.resolve(self._state.directory, chart)
@@ -140,24 +142,28 @@ class _HelmfileRelease:
         url = urls.get(alias)
         return identify_versioned_chart(name if url else chart, url, version)
 
-    def _list_values(self) -> list[Node]:
+    def _list_values_entries(self) -> list[Node]:
         values = [
-            self._expand(item) if isinstance(item.value, str) else item for item in self._entry.get("values").items
+            self._expand_templates(item) if isinstance(item.value, str) else item
+            for item in self._entry.get("values").items
         ]
-        return [*self._expand(self._entry.get("valuesTemplate")).items, *values]
+        return [*self._expand_templates(self._entry.get("valuesTemplate")).items, *values]
 
     def _read_layers(self) -> Iterator[Layer]:
+        """Yield the layers from `values`, `secrets`, `set` and `setString`, lowest precedence first."""
         yield from self._find_unknown_sources()
-        for item in self._list_values():
+        for item in self._list_values_entries():
             if item.unknown:
                 yield build_unknown_layer(item.value_span, item.unknown.reason)
             elif isinstance(item.value, str):
-                yield from (layer for name in self._state.resolve_files(item) for layer in self._read_file(name, item))
+                yield from (
+                    layer for name in self._state.resolve_files(item) for layer in self._read_values_file(name, item)
+                )
             else:
                 yield from build_node_layers(item)
         for secret in self._entry.get("secrets").items:
             yield build_unknown_layer(secret.value_span, "the file is encrypted")
-        for item in (*self._expand(self._entry.get("setTemplate")).items, *self._entry.get("set").items):
+        for item in (*self._expand_templates(self._entry.get("setTemplate")).items, *self._entry.get("set").items):
             yield from _read_assignment(item, is_string=False)
         for item in self._entry.get("setString").items:
             yield from _read_assignment(item, is_string=True)
@@ -171,7 +177,8 @@ class _HelmfileRelease:
             blocks = (block for block in node.document.unknown_blocks if block.path == node.path)
             yield from (build_unknown_layer(block.span, block.reason) for block in blocks)
 
-    def _read_file(self, name: str | None, path: Node) -> Iterator[Layer]:
+    def _read_values_file(self, name: str | None, path: Node) -> Iterator[Layer]:
+        """Yield the layer for a values file, expanding `.gotmpl` templates. Skip a missing optional file."""
         text = self._repository.read_text(name) if name else None
         if name and text is not None and (name.endswith(".gotmpl") or "ref+" in text):
             yield parse_text_layer(name, self._state.expand_file(name, self._fields))
@@ -186,11 +193,11 @@ def _read_assignment(item: Node, *, is_string: bool) -> Iterator[Layer]:
     """Yield the layer for an entry of `set`. helmfile escapes commas and braces, and drops empty values."""
     value, items = item.get("value"), item.get("values")
     if value.unknown or value.text:
-        segment = value.segment._replace(text=value.text and _escape(value.text))
+        segment = value.segment._replace(text=value.text and _escape_set_value(value.text))
     elif item.get("file").is_set:
-        segment = Segment(None, item.get("file").value_span, "it is the content of a file")
+        segment = Segment(None, item.get("file").value_span, "the value is read from a file")
     elif items.value:
-        text = ",".join(_escape(node.text or "") for node in items.items)
+        text = ",".join(_escape_set_value(node.text or "") for node in items.items)
         segment = next(
             (node.unknown for node in items.walk() if node.unknown), Segment(f"{{{text}}}", items.value_span)
         )
@@ -199,5 +206,5 @@ def _read_assignment(item: Node, *, is_string: bool) -> Iterator[Layer]:
     yield parse_assignment_layer(item.get("name").segment, segment, "set-string" if is_string else "set")
 
 
-def _escape(text: str) -> str:
+def _escape_set_value(text: str) -> str:
     return re.sub(r"[,{}]", r"\\\g<0>", text)

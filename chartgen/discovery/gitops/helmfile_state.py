@@ -34,11 +34,11 @@ class State:
     values: Node = field(default_factory=lambda: Node(Document("", [])).with_children({}))
 
     def collect(self, key: str) -> list[Node]:
-        """Return the items of a top-level list in all parts."""
+        """Return the items of the top-level list `key` from every document of the helmfile."""
         return [item for part in self.parts for item in part.get(key).items]
 
     def build_context(self, release: Any = None) -> dict[str, Any]:
-        """Return the `.` of templates."""
+        """Return the data that helmfile templates receive as `.`."""
         return {
             "Values": self.values,
             "StateValues": self.values,
@@ -65,13 +65,13 @@ class State:
             yield from [entry] if entry.entries else (Node(Document(name, self.expand_file(name))) for name in names)
 
     def load(self, name: str, parents: tuple[str, ...] = ()) -> None:
-        """Add a file's parts. Each part is a template that sees the values of the parts before it."""
+        """Load a helmfile's documents and bases. Each document is rendered with the values loaded before it."""
         self._merge_values()
         file = TextFile(name, self.repository.read_text(name) or "")
         starts = [match.start() for match in re.finditer(r"(?m)^---[ \t]*$", file.text)]
         for start, end in pairwise([0, *starts, len(file.text)]):
             segments = file.make_segments(start, end)
-            part = self._render(name, segments)
+            part = self._render_document(name, segments)
             for base in (base for path in part.get("bases").items for base in self.resolve_files(path)):
                 if base and base not in (*parents, name):
                     self.load(base, (*parents, name))
@@ -79,12 +79,13 @@ class State:
             if any(part.get(key).is_set for key in ("bases", "environments", "values")):
                 self._merge_values()
                 # before 1.0, a second pass let a part use its own values
-                self.parts[-1] = self._render(name, segments)
+                self.parts[-1] = self._render_document(name, segments)
 
-    def _render(self, name: str, segments: list[Segment]) -> Node:
+    def _render_document(self, name: str, segments: list[Segment]) -> Node:
         return Node(Document(name, hide_secret_references(expand_template(segments, self.build_context()))))
 
     def _merge_values(self) -> None:
+        """Merge the top-level, environment and parent values into `self.values`."""
         environments = [part.get("environments", self.environment) for part in self.parts]
         entries = [*self.collect("values"), *(entry for node in environments for entry in node.get("values").items)]
         for values in self.read_values([*entries, *self.overrides]):
@@ -108,4 +109,6 @@ def load_states(
 def hide_secret_references(segments: Iterable[Segment]) -> list[Segment]:
     """Make references such as `ref+vault://path` unknown. helmfile resolves them in all values."""
     pattern = r"""(?:secret)?ref\+\w+://[^\s"']*"""
-    return replace_matches(segments, pattern, lambda _, span: Segment(None, span, "helmfile fetches it from a store"))
+    return replace_matches(
+        segments, pattern, lambda _, span: Segment(None, span, "helmfile fetches the value from a secret store")
+    )

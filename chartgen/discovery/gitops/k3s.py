@@ -14,7 +14,7 @@ from chartgen.discovery.yaml_nodes import Node, build_node_layers
 
 
 def read_deployments(repository: Repository) -> Discovery:
-    """Return the deployments among HelmChart objects, with the overrides of their HelmChartConfig."""
+    """Return the Consul deployments that HelmChart objects declare, with their HelmChartConfig overrides."""
     manifests = ManifestReader(repository, dict.fromkeys(("HelmChart", "HelmChartConfig"), "helm.cattle.io"))
     objects = [item for build in OverlayBuilder(manifests).build_remaining() for item in build]
     releases = [_read_release(item, objects) for item in objects if item.kind == "HelmChart"]
@@ -22,6 +22,7 @@ def read_deployments(repository: Repository) -> Discovery:
 
 
 def _read_release(item: KubernetesObject, objects: Sequence[KubernetesObject]) -> Release:
+    """Return the release of a HelmChart, with the overrides from any matching HelmChartConfig."""
     spec = Variables().substitute_node(item.node.get("spec"))
     overrides = [
         Variables().substitute_node(other.node.get("spec"))
@@ -43,6 +44,7 @@ def _read_release(item: KubernetesObject, objects: Sequence[KubernetesObject]) -
 
 
 def _read_layers(spec: Node, overrides: Sequence[Node]) -> Iterator[Layer]:
+    """Yield the layers from `valuesContent`, `values`, `valuesSecrets` and `set`, lowest precedence first."""
     for source in (spec, *overrides):
         yield from build_node_layers(source.get("valuesContent"))
         yield from build_node_layers(source.get("values"))

@@ -43,7 +43,7 @@ class KubernetesObject:
 
 
 class ManifestReader:
-    """Parses only the documents of the wanted kinds. `groups` maps each kind to a part of its `apiVersion`."""
+    """A reader for objects of the kinds in `groups`, which maps each kind to a substring of its `apiVersion`."""
 
     def __init__(self, repository: Repository, groups: Mapping[str, str]) -> None:
         self.repository, self.groups = repository, groups
@@ -53,11 +53,11 @@ class ManifestReader:
         self._objects: dict[str, list[KubernetesObject]] = {}
 
     def find_manifests(self) -> list[str]:
-        """Return the files that have a document of a wanted kind."""
+        """Return the YAML files that contain one of the kinds in `groups`."""
         return [name for name in self.repository.find_files(YAML_SUFFIXES, *self.groups) if self._has_kind(name)]
 
     def find_chart_templates(self) -> list[str]:
-        """Return the templates of local charts, such as an app of apps, that mention Consul and a wanted kind."""
+        """Return the templates of local charts that mention Consul and one of the kinds in `groups`."""
         directories = (f"{get_directory(name)}/templates" for name in self.repository.find_files("Chart.yaml"))
         names = (name for directory in directories for name in self.repository.list_directory(directory))
         return [name for name in names if "consul" in (self.repository.read_text(name) or "") and self._has_kind(name)]
@@ -65,16 +65,17 @@ class ManifestReader:
     def read_objects(self, name: str) -> list[KubernetesObject]:
         if name not in self._objects:
             objects = map(KubernetesObject.from_node, self._parse_documents(name)) if self._has_kind(name) else ()
-            self._objects[name] = [item for item in objects if self._is_wanted(item)]
+            self._objects[name] = [item for item in objects if self._is_supported_kind(item)]
         return self._objects[name]
 
     def _has_kind(self, name: str) -> bool:
         return self._kind_pattern.search(self.repository.read_text(name) or "") is not None
 
-    def _is_wanted(self, item: KubernetesObject) -> bool:
+    def _is_supported_kind(self, item: KubernetesObject) -> bool:
         return item.kind in self.groups and self.groups[item.kind] in (item.node.get("apiVersion").text or "")
 
     def _parse_documents(self, name: str) -> Iterator[Node]:
+        """Yield a file's documents of the kinds in `groups`, recording syntax errors in Consul releases."""
         file = TextFile(name, self.repository.read_text(name) or "")
         is_chart_template = self.repository.is_file(f"{get_directory(get_directory(name))}/Chart.yaml") and (
             get_directory(name).endswith("templates")

@@ -29,7 +29,7 @@ _DEPRECATED_FIELDS = {
 
 
 def read_deployments(repository: Repository) -> Discovery:
-    """Return the deployments among the charts that kustomizations inflate."""
+    """Return the Consul deployments that `helmCharts` entries and Helm chart generators declare."""
     kustomizations = {get_directory(name): name for name in find_kustomizations(repository)}
     releases: list[Release] = []
     findings: list[Finding] = []
@@ -53,6 +53,7 @@ def _get_field(entry: Node, name: str) -> Node:
 
 
 def _read_release(repository: Repository, entry: Node, kustomization: Node) -> Release:
+    """Return the release for one `helmCharts` entry or generator."""
     directory = get_directory(kustomization.document.name)
     release = entry.get("releaseName").text or (None if entry.get("nameTemplate").is_set else "release-name")
     namespace = get_first_set(_get_field(entry, "namespace"), kustomization.get("namespace")).text
@@ -79,6 +80,8 @@ def _identify_chart(repository: Repository, entry: Node, kustomization: Node) ->
 
 
 def _read_layers(repository: Repository, entry: Node, directory: str) -> Iterator[Layer]:
+    """Yield the layers from `valuesFile`, `valuesInline` and `additionalValuesFiles`, honoring `valuesMerge`."""
+
     def read_file(path: Node) -> Layer:
         return read_file_layer(repository, repository.resolve(directory, path.text or ""), path.value_span)
 

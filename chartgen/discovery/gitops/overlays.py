@@ -41,18 +41,19 @@ class OverlayBuilder:
 
     def build_remaining(self) -> list[Objects]:
         """Return the objects of each kustomization and manifest that no other build includes."""
-        builds = {directory: self._build(directory) for directory in self._kustomizations}
+        builds = {directory: self._build_kustomization(directory) for directory in self._kustomizations}
         for name in (*self._manifest_files, *self._manifests.find_chart_templates()):
             builds[name] = self._manifests.read_objects(name)
         return [objects for name, objects in builds.items() if objects and name not in self._included]
 
     def build_flux_path(self, directory: str, spec: Node) -> Objects:
         """Build a directory for a Flux Kustomization. Without a kustomization, it includes everything below it."""
-        objects = [item for name in self._list_resources(directory) for item in self._include(name)]
-        objects = self._patch(self._add_components(objects, spec, directory), spec, directory)
-        return [_rename(item, spec, spec.get("targetNamespace")) for item in objects]
+        objects = [item for name in self._list_resources(directory) for item in self._include_resource(name)]
+        objects = self._apply_patches(self._add_components(objects, spec, directory), spec, directory)
+        return [_set_name_and_namespace(item, spec, spec.get("targetNamespace")) for item in objects]
 
     def _list_resources(self, directory: str) -> Iterable[str]:
+        """Return the manifests and kustomizations that Flux applies for a directory."""
         if directory in self._kustomizations:
             return [directory]
         prefix = "" if directory == "." else f"{directory}/"
@@ -64,41 +65,44 @@ class OverlayBuilder:
                 resources[next(nested, name)] = True
         return resources
 
-    def _include(self, name: str) -> Objects:
+    def _include_resource(self, name: str) -> Objects:
         self._included.add(name)
-        return self._build(name) if name in self._kustomizations else self._manifests.read_objects(name)
+        return self._build_kustomization(name) if name in self._kustomizations else self._manifests.read_objects(name)
 
-    def _build(self, directory: str) -> Objects:
+    def _build_kustomization(self, directory: str) -> Objects:
         if directory not in self._built:
             # a kustomization that includes itself gets nothing from the cycle
             self._built[directory] = []
-            self._built[directory] = self._apply(directory, [])
+            self._built[directory] = self._apply_kustomization(directory, [])
         return self._built[directory]
 
-    def _apply(self, directory: str, objects: Objects, parents: tuple[str, ...] = ()) -> Objects:
+    def _apply_kustomization(self, directory: str, objects: Objects, parents: tuple[str, ...] = ()) -> Objects:
         """Apply a kustomization or component to the objects that were accumulated before it."""
         node = self._kustomizations[directory]
-        resources = self._resolve(directory, [*node.get("bases").items, *node.get("resources").items])
+        resources = self._resolve_paths(directory, [*node.get("bases").items, *node.get("resources").items])
         # kustomize rejects an object that is included twice
-        included = {id(item): item for name in resources for item in self._include(name)}
+        included = {id(item): item for name in resources for item in self._include_resource(name)}
         objects = [*objects, *included.values()]
         for field, kind in _GENERATORS.items():
             for generator in node.get(field).items if kind in self._manifests.groups else ():
-                objects = self._generate(objects, kind, generator, directory)
-        objects = self._patch(self._add_components(objects, node, directory, parents), node, directory)
-        return [_rename(_hide_replaced_fields(item, node), node, node.get("namespace")) for item in objects]
+                objects = self._run_generator(objects, kind, generator, directory)
+        objects = self._apply_patches(self._add_components(objects, node, directory, parents), node, directory)
+        return [
+            _set_name_and_namespace(_mark_replaced_fields_unknown(item, node), node, node.get("namespace"))
+            for item in objects
+        ]
 
     def _add_components(self, objects: Objects, node: Node, directory: str, parents: tuple[str, ...] = ()) -> Objects:
-        for name in self._resolve(directory, node.get("components").items):
+        for name in self._resolve_paths(directory, node.get("components").items):
             if name in self._kustomizations and name not in parents:
                 self._included.add(name)
-                objects = self._apply(name, objects, (*parents, name))
+                objects = self._apply_kustomization(name, objects, (*parents, name))
         return objects
 
-    def _resolve(self, directory: str, paths: Iterable[Node]) -> list[str]:
+    def _resolve_paths(self, directory: str, paths: Iterable[Node]) -> list[str]:
         return [name for path in paths if path.text and (name := self._repository.resolve(directory, path.text))]
 
-    def _generate(self, objects: Objects, kind: str, generator: Node, directory: str) -> Objects:
+    def _run_generator(self, objects: Objects, kind: str, generator: Node, directory: str) -> Objects:
         """Add a generated ConfigMap or Secret, or change the existing object as its `behavior` says."""
         name, data = generator.get("name").text, dict(self._read_generator_data(generator, directory))
         existing = next((item for item in objects if item.kind == kind and item.has_name(name)), None)
@@ -110,13 +114,14 @@ class OverlayBuilder:
         return [*objects, KubernetesObject(node, kind, name, generator.get("namespace").text, name)]
 
     def _read_generator_data(self, generator: Node, directory: str) -> Iterator[tuple[str, Node]]:
+        """Yield (key, node) for each literal, env file entry and file of a ConfigMap or Secret generator."""
         for literal in generator.get("literals").items:
             key, _, text = (literal.text or "").partition("=")
             yield (
                 key,
                 literal.with_scalar([Segment(re.sub(r"""(?s)^(["'])(.*)\1$""", r"\2", text), literal.value_span)]),
             )
-        for env_file in self._resolve(directory, [generator.get("env"), *generator.get("envs").items]):
+        for env_file in self._resolve_paths(directory, [generator.get("env"), *generator.get("envs").items]):
             file_text = TextFile(env_file, self._repository.read_text(env_file) or "")
             for match in re.finditer(r"(?m)^([\w.-]+)=(.*)", file_text.text):
                 yield match[1], generator.with_scalar([Segment(match[2], file_text.make_span(*match.span(2)))])
@@ -128,7 +133,7 @@ class OverlayBuilder:
                 reference = file.with_scalar([Segment(name, file.value_span)])
                 yield key or PurePosixPath(path).name, file.with_children({"file": reference})
 
-    def _patch(self, objects: Objects, node: Node, directory: str) -> Objects:
+    def _apply_patches(self, objects: Objects, node: Node, directory: str) -> Objects:
         fields = ("patchesStrategicMerge", "patches", "patchesJson6902")
         for entry in (entry for field in fields for entry in node.get(field).items):
             for patch in self._read_patches(entry, directory, is_needed=bool(objects)):
@@ -137,6 +142,7 @@ class OverlayBuilder:
         return objects
 
     def _read_patches(self, entry: Node, directory: str, *, is_needed: bool) -> list[Node]:
+        """Parse an inline patch or a patch file, and record the file as included."""
         content = get_first_set(entry.get("patch"), entry.get("path"), entry)
         if not isinstance(content.value, str):
             # Flux's deprecated fields hold patches as data
@@ -151,7 +157,7 @@ class OverlayBuilder:
 
 def _apply_patch(item: KubernetesObject, patch: Node, target: Node) -> KubernetesObject | None:
     """Return the object after a patch, or None if the patch deletes it."""
-    if not (_is_selected(item, target) if target.is_set else _is_named_by(item, patch)):
+    if not (_is_patch_target(item, target) if target.is_set else _is_named_by(item, patch)):
         return item
     if patch.get("$patch").text == "delete":
         return None
@@ -171,7 +177,8 @@ def _is_named_by(item: KubernetesObject, patch: Node) -> bool:
     return item.kind == named.kind and item.has_name(named.name) and named.namespace in namespaces
 
 
-def _is_selected(item: KubernetesObject, target: Node) -> bool:
+def _is_patch_target(item: KubernetesObject, target: Node) -> bool:
+    """Return whether an object matches the kind, name, namespace and selectors of `target`."""
     metadata = item.node.get("metadata")
     candidates: dict[str, list[str | None]] = {
         "kind": [item.kind],
@@ -179,20 +186,21 @@ def _is_selected(item: KubernetesObject, target: Node) -> bool:
         "namespace": [item.namespace, metadata.get("namespace").text],
     }
     return (
-        all(_matches_any(target.get(field).text, texts) for field, texts in candidates.items())
-        and _matches_selector(target.get("labelSelector").text, metadata.get("labels"))
-        and _matches_selector(target.get("annotationSelector").text, metadata.get("annotations"))
+        all(_has_regex_match(target.get(field).text, texts) for field, texts in candidates.items())
+        and _is_selected_by_labels(target.get("labelSelector").text, metadata.get("labels"))
+        and _is_selected_by_labels(target.get("annotationSelector").text, metadata.get("annotations"))
     )
 
 
-def _matches_any(pattern: str | None, texts: Iterable[str | None]) -> bool:
+def _has_regex_match(pattern: str | None, texts: Iterable[str | None]) -> bool:
     try:
         return not pattern or any(re.fullmatch(pattern, text or "") for text in texts)
     except re.error:
         return False
 
 
-def _matches_selector(selector: str | None, labels: Node) -> bool:
+def _is_selected_by_labels(selector: str | None, labels: Node) -> bool:
+    """Return whether labels or annotations satisfy a Kubernetes label selector."""
     requirements = re.findall(r"(!?)([\w./-]+)\s*(?:(!=|==?|notin\b|in\b)\s*(\([^)]*\)|[^,]*))?", selector or "")
     for negation, key, operator, operand in requirements:
         label = labels.get(key)
@@ -202,18 +210,18 @@ def _matches_selector(selector: str | None, labels: Node) -> bool:
     return True
 
 
-def _hide_replaced_fields(item: KubernetesObject, kustomization: Node) -> KubernetesObject:
+def _mark_replaced_fields_unknown(item: KubernetesObject, kustomization: Node) -> KubernetesObject:
     """Make the fields that `replacements` overwrite unknown, because they hold placeholders."""
     targets = (target for entry in kustomization.get("replacements").items for target in entry.get("targets").items)
     for target in targets:
-        for path in target.get("fieldPaths").items if _is_selected(item, target.get("select")) else ():
+        for path in target.get("fieldPaths").items if _is_patch_target(item, target.get("select")) else ():
             keys = list(takewhile(lambda key: re.fullmatch(r"[\w-]+", key), (path.text or "").split(".")))
-            unknown = path.with_scalar([Segment(None, path.value_span, "a kustomize replacement sets it")])
+            unknown = path.with_scalar([Segment(None, path.value_span, "a kustomize replacement sets the value")])
             if keys:
                 item = replace(item, node=set_field(item.node, keys, unknown, path.value_span))
     return item
 
 
-def _rename(item: KubernetesObject, node: Node, namespace: Node) -> KubernetesObject:
+def _set_name_and_namespace(item: KubernetesObject, node: Node, namespace: Node) -> KubernetesObject:
     name = item.name and f"{node.get('namePrefix').text or ''}{item.name}{node.get('nameSuffix').text or ''}"
     return replace(item, name=name, namespace=namespace.text or item.namespace)

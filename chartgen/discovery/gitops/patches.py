@@ -30,7 +30,7 @@ def apply_json_patch(node: Node, operations: Node) -> Node:
         kind, path = operation.get("op").text, operation.get("path")
         value = None if kind == "remove" else operation.get("value")
         if kind in ("move", "copy"):
-            value = path.with_scalar([Segment(None, path.value_span, "a patch copies it from another field")])
+            value = path.with_scalar([Segment(None, path.value_span, "a patch copies the value from another field")])
         if kind == "move":
             node = set_field(node, _split_pointer(operation.get("from")), None, path.value_span)
         if kind != "test":

@@ -30,19 +30,20 @@ class Release(NamedTuple):
 def collect_deployments(
     repository: Repository, releases: Iterable[Release], findings: Iterable[Finding] = ()
 ) -> Discovery:
-    """Return the distinct deployments among releases, and the values files of the other releases."""
+    """Return the distinct Consul deployments in `releases`, and the values files of other charts."""
     deployments: dict[str, Deployment] = {}
     foreign_files: set[str] = set()
     for release in releases:
         own = list(_build_deployments(repository, release))
         for deployment in own:
-            deployments.setdefault(_summarize(deployment), deployment)
+            deployments.setdefault(_make_deduplication_key(deployment), deployment)
         if not own and _is_other_chart(repository, release.chart):
             foreign_files.update(filter(None, release.values_files))
     return Discovery(tuple(deployments.values()), frozenset(foreign_files), tuple(findings))
 
 
 def _build_deployments(repository: Repository, release: Release) -> Iterator[Deployment]:
+    """Yield a deployment for each instance of HashiCorp's chart that a release installs."""
     deployment, chart, read_layers, values_files = release
     files = deployment.files.union(filter(None, values_files))
     if isinstance(chart, str) and may_contain_consul(repository, chart):
@@ -60,7 +61,7 @@ def _build_deployments(repository: Repository, release: Release) -> Iterator[Dep
             )
 
 
-def _summarize(deployment: Deployment) -> str:
+def _make_deduplication_key(deployment: Deployment) -> str:
     """Return a key that is the same for overlays and environments that do not change a release."""
     layers = [(layer.source.name, layer.source.data, layer.unknown) for layer in deployment.layers]
     return repr((deployment.span, deployment.chart_version, deployment.release, deployment.namespace, layers))
@@ -88,7 +89,7 @@ def identify_versioned_chart(name: str | None, url: str | None, version: Node) -
 
 
 def identify_git_chart(repository: Repository, url: str | None, path: Node, revision: Node) -> Chart:
-    """Identify the chart in a directory of a Git repository, which is taken to be this one if it has that chart."""
+    """Identify the chart at a path in a Git repository. Prefer a local chart at the same path."""
     if path.text is None:
         return None
     if url and charts.is_official_git_chart(url, path.text):
@@ -103,14 +104,17 @@ def identify_git_chart(repository: Repository, url: str | None, path: Node, revi
 
 
 def find_from_root(repository: Repository, path: str, referrer: str) -> str | None:
-    """Find a path that the file `referrer` gives from the root of its Git repository, which may be a subdirectory."""
+    """Return the existing file or directory for a path that is relative to a Git repository's root.
+
+    Try the root of `repository` first, and then each parent directory of the file `referrer`.
+    """
     roots = (repository.root, *map(str, reversed(PurePosixPath(referrer).parents)))
     names = filter(None, (repository.resolve(root, path.lstrip("/")) for root in roots))
     return next((name for name in names if repository.is_file(name) or repository.is_directory(name)), None)
 
 
 def match_files(repository: Repository, pattern: str) -> list[str]:
-    """Return the files that match a glob, which is spelled like the repository's file names."""
+    """Return the repository's files that match a glob."""
     expression = compile_glob(pattern)
     return [name for name in repository.files if expression.fullmatch(name)]
 

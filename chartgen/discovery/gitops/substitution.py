@@ -19,12 +19,13 @@ class Variables(NamedTuple):
     is_complete: bool = False
 
     def substitute_text(self, segments: Iterable[Segment]) -> list[Segment]:
-        return replace_matches(segments, _VARIABLE, self._look_up)
+        return replace_matches(segments, _VARIABLE, self._look_up_variable)
 
     def substitute_node(self, node: Node) -> Node:
         return node.rewrite_strings("${", self._substitute_scalar)
 
     def _substitute_scalar(self, node: Node) -> Node:
+        """Substitute the variables in a string, and parse a single-line result as YAML."""
         segments = self.substitute_text(node.segments)
         string = node.with_scalar(segments)
         if string.unknown or "\n" in string.value:
@@ -35,7 +36,8 @@ class Variables(NamedTuple):
             return node.with_scalar([Segment(None, node.value_span, "a variable expands to a map, a list or nothing")])
         return node.with_scalar(segments, parsed.value)
 
-    def _look_up(self, match: re.Match[str], span: Span) -> Segment:
+    def _look_up_variable(self, match: re.Match[str], span: Span) -> Segment:
+        """Return the value or default of one `${NAME}` reference, or an unknown segment."""
         escape, name, operator, default, function = match.groups()
         value = self.values.get(name)
         if escape:

@@ -65,6 +65,7 @@ def call_function(name: str, arguments: Sequence[Any]) -> Any:
 
 
 def _call_with_known_arguments(name: str, arguments: Sequence[Any]) -> Any:
+    """Call a Go template function with plain Python arguments."""
     match name, arguments:
         case "and" | "or", [*others, last]:
             return next((value for value in others if bool(value) == (name == "or")), last)

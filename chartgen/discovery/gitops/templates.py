@@ -14,13 +14,13 @@ from chartgen.gotemplate.errors import GoTemplateSyntaxError
 from chartgen.gotemplate.parser import parse_template
 from chartgen.gotemplate.values import format_go_scalar
 
-_REASON = "a template computes it at deploy time"
+_REASON = "a template computes the value at deploy time"
 # bounds the work on nested loops
 _MAX_ITERATIONS = 2_000
 
 
 def expand_template(segments: Iterable[Segment], context: Any) -> list[Segment]:
-    """Expand a template. `context` is its `.`: plain data, in which nodes carry locations and `UNKNOWN` marks gaps."""
+    """Expand a Go template with `context` as its `.`. Output that depends on `UNKNOWN` becomes unknown segments."""
     text = AssembledText(segments)
     if "{{" not in text.text:
         return text.segments
@@ -28,10 +28,10 @@ def expand_template(segments: Iterable[Segment], context: Any) -> list[Segment]:
         template = parse_template(text.text, allow_unknown_functions=True)
     except GoTemplateSyntaxError:
         return replace_matches(text.segments, r"(?s)\{\{.*?\}\}", lambda _, span: Segment(None, span, _REASON))
-    return list(_Expander(text, context).expand(template.nodes, context))
+    return list(_TemplateExpander(text, context).expand_nodes(template.nodes, context))
 
 
-class _Expander:
+class _TemplateExpander:
     """The state of one expansion."""
 
     def __init__(self, text: AssembledText, context: Any) -> None:
@@ -39,7 +39,7 @@ class _Expander:
         self._variables: dict[str, Any] = {"$": context}
         self._iterations = 0
 
-    def expand(self, nodes: Sequence[go.Node], dot: Any) -> Iterator[Segment]:
+    def expand_nodes(self, nodes: Sequence[go.Node], dot: Any) -> Iterator[Segment]:
         for node in nodes:
             if isinstance(node, go.TextNode):
                 yield from self._text.slice(node.at, node.at + len(node.text)) if node.text else ()
@@ -48,13 +48,14 @@ class _Expander:
             elif isinstance(node, go.BranchNode):
                 yield from self._expand_branch(node, dot)
             else:
-                yield Segment(None, self._locate(node.at), _REASON)
+                yield Segment(None, self._locate_action(node.at), _REASON)
 
-    def _locate(self, offset: int) -> Span:
+    def _locate_action(self, offset: int) -> Span:
         return next(self._text.slice(offset, self._text.text.find("}}", offset) + 2)).span
 
     def _expand_action(self, node: go.ActionNode, dot: Any) -> Iterator[Segment]:
-        value, span = self._evaluate_pipeline(node.pipeline, dot), self._locate(node.at)
+        """Yield the output of one `{{ … }}` action, or assign its variable."""
+        value, span = self._evaluate_pipeline(node.pipeline, dot), self._locate_action(node.at)
         if node.pipeline.variables:
             self._variables[node.pipeline.variables[0]] = value
         elif isinstance(value, Node) and value.text is not None:
@@ -68,33 +69,34 @@ class _Expander:
             yield Segment(None, span, _REASON)
 
     def _expand_branch(self, node: go.BranchNode, dot: Any) -> Iterator[Segment]:
+        """Yield the output of an `if`, `with` or `range` block."""
         value = self._evaluate_pipeline(node.pipeline, dot)
         self._variables.update(dict.fromkeys(node.pipeline.variables, value))
-        has_jump = any(isinstance(child, go.JumpNode) for child in _walk(node.body))
+        has_jump = any(isinstance(child, go.JumpNode) for child in _walk_nodes(node.body))
         if is_unknown(value) or has_jump or self._iterations > _MAX_ITERATIONS:
             yield from self._expand_unknown_branch(node, dot)
         elif not unwrap(value):
-            yield from self.expand(node.else_body, dot)
+            yield from self.expand_nodes(node.else_body, dot)
         elif node.keyword != "range":
-            yield from self.expand(node.body, value if node.keyword == "with" else dot)
+            yield from self.expand_nodes(node.body, value if node.keyword == "with" else dot)
         else:
             for key, item in _list_entries(value):
                 self._iterations += 1
                 self._variables.update(zip(reversed(node.pipeline.variables), (item, key), strict=False))
-                yield from self.expand(node.body, item)
+                yield from self.expand_nodes(node.body, item)
 
     def _expand_unknown_branch(self, node: go.BranchNode, dot: Any) -> Iterator[Segment]:
         """Replace a block with unknown text at its indentation. A block that declares a release is kept."""
         self._variables.update(dict.fromkeys(node.pipeline.variables, UNKNOWN))
         before = dict(self._variables)
-        body = list(self.expand(node.body, dot if node.keyword == "if" else UNKNOWN))
-        otherwise = list(self.expand(node.else_body, dot))
+        body = list(self.expand_nodes(node.body, dot if node.keyword == "if" else UNKNOWN))
+        otherwise = list(self.expand_nodes(node.else_body, dot))
         self._variables.update({name: UNKNOWN for name, value in before.items() if self._variables[name] is not value})
         texts = [AssembledText(segments).text for segments in (body, otherwise)]
         if re.search(r"(?m)^[ -]*(?:chart|repoURL):", texts[0]):
             yield from body
         elif text := "".join(text for text in texts if text.strip()):
-            span = self._locate(node.at)
+            span = self._locate_action(node.at)
             leading, trailing = text[: len(text) - len(text.lstrip())], text[len(text.rstrip()) :]
             if "\n" in leading:
                 leading = "\n" + min(re.findall(r"\n( *)[^\s#]", text), default="")
@@ -126,11 +128,11 @@ class _Expander:
                 return get_field(self._evaluate_operand(operand.receiver, dot), operand.names)
 
 
-def _walk(nodes: Sequence[go.Node]) -> Iterator[go.Node]:
+def _walk_nodes(nodes: Sequence[go.Node]) -> Iterator[go.Node]:
     for node in nodes:
         yield node
         if isinstance(node, go.BranchNode):
-            yield from _walk((*node.body, *node.else_body))
+            yield from _walk_nodes((*node.body, *node.else_body))
 
 
 def _list_entries(value: Any) -> list[tuple[Any, Any]]:

@@ -34,14 +34,14 @@ def expand_instances(block: Block, scope: Scope) -> list[Instance]:
         return [Instance(scope)]
     count = evaluate(block.attributes["count"], scope)
 
-    def bind(index: Value) -> Scope:
+    def bind_index(index: Value) -> Scope:
         return scope.bind({"count": make_object({"index": index}, count.location)})
 
     try:
-        number = _limit(int(count.as_number()))
+        number = _require_instance_limit(int(count.as_number()))
     except NotKnownError as error:
-        return [Instance(bind(make_unknown(str(error), count.location)), reason=str(error))]
-    return [Instance(bind(Value(index, count.location)), index) for index in range(number)]
+        return [Instance(bind_index(make_unknown(str(error), count.location)), reason=str(error))]
+    return [Instance(bind_index(Value(index, count.location)), index) for index in range(number)]
 
 
 def expand_nested_blocks(parent: Block, block_type: str, scope: Scope) -> Iterator[tuple[Block, Instance]]:
@@ -56,25 +56,27 @@ def expand_nested_blocks(parent: Block, block_type: str, scope: Scope) -> Iterat
 
 
 def _expand_for_each(expression: Node, iterator: str, scope: Scope) -> list[Instance]:
+    """Return an instance for each entry of a `for_each` collection, or one instance if it is unknown."""
     collection = evaluate(expression, scope)
 
-    def bind(entry: Entry) -> Scope:
+    def bind_entry(entry: Entry) -> Scope:
         return scope.bind({iterator: make_object(entry._asdict(), collection.location)})
 
     try:
         entries = collection.as_entries()
-        _limit(len(entries))
+        _require_instance_limit(len(entries))
     except NotKnownError as error:
         unknown = make_unknown(str(error), expression.location)
-        return [Instance(bind(Entry(unknown, unknown)), reason=str(error))]
+        return [Instance(bind_entry(Entry(unknown, unknown)), reason=str(error))]
     is_keyed = isinstance(collection.data, dict | SetItems)
     keys = [entry.key.as_plain() if is_keyed else None for entry in entries]
     return [
-        Instance(bind(entry), key if isinstance(key, str) else None) for key, entry in zip(keys, entries, strict=True)
+        Instance(bind_entry(entry), key if isinstance(key, str) else None)
+        for key, entry in zip(keys, entries, strict=True)
     ]
 
 
-def _limit(count: int) -> int:
+def _require_instance_limit(count: int) -> int:
     if count > MAX_INSTANCES:
         raise NotKnownError("the block has too many instances to evaluate")
     return count

@@ -38,7 +38,7 @@ class ModuleFiles:
                 original.attributes, original.blocks = original.attributes | block.attributes, kept + block.blocks
 
     def select(self, *prefix: str) -> list[Block]:
-        """Return the blocks with a type, leading labels, and exactly one more label."""
+        """Return the blocks whose type and labels, except the last label, equal `prefix`."""
         return [block for key, block in self.blocks.items() if key[:-1] == prefix]
 
 
@@ -74,7 +74,7 @@ class Configuration:
         return self._files[name]
 
     def _report_skipped(self, problem: str, span: Span) -> None:
-        message, hint = f"{problem}, so its declarations were skipped", "run `terraform validate` for details"
+        message, hint = f"{problem}, so the file's declarations were skipped", "run `terraform validate` for details"
         self.findings.append(Finding("file-skipped", message, "unwise", spans=(span,), hint=hint))
 
     def load_module(self, directory: str) -> ModuleFiles:
@@ -99,7 +99,7 @@ class Configuration:
         return self.repository.resolve(directory, match[1]) if match else None
 
     def find_callers(self) -> dict[str, set[str]]:
-        """Return each directory that has a `helm_release` or calls one that has, and the directories that call it."""
+        """Map each module directory that contains a `helm_release`, directly or not, to its callers' directories."""
         # a text search narrows down which directories need parsing
         candidates = defaultdict(set)
         for name in self._find_files("module"):
@@ -111,7 +111,7 @@ class Configuration:
             directory = pending.pop()
             if directory not in callers:
                 others = sorted(candidates[directory] - {directory})
-                callers[directory] = {other for other in others if self._is_calling(other, directory)}
+                callers[directory] = {other for other in others if self._is_caller_of(other, directory)}
                 pending += sorted(callers[directory])
         return callers
 
@@ -119,6 +119,6 @@ class Configuration:
         names = self.repository.find_files(_SUFFIXES, word)
         return [name for name in names if _CACHE_DIRECTORIES.isdisjoint(name.split("/"))]
 
-    def _is_calling(self, caller: str, directory: str) -> bool:
+    def _is_caller_of(self, caller: str, directory: str) -> bool:
         calls = self.load_module(caller).select("module")
         return any(self.find_called_directory(caller, call) == directory for call in calls)

@@ -42,6 +42,7 @@ def _write_yaml(value: Value, indent: str) -> Iterator[Piece]:
 
 
 def _write_json(value: Value) -> Iterator[Piece]:
+    """Yield the pieces of a value's compact JSON encoding."""
     if not isinstance(value.data, list | dict):
         yield _write_scalar(value, escaped=f"[<>&]|{_UNPRINTABLE}")
         return
@@ -71,24 +72,27 @@ def decode(_call: Location, value: Value) -> Value:
     try:
         decoded = source.read_text(text.string, value.location.document.name, any_shape=True)
     except Rejected:
-        raise NotKnownError(text.reason or "chartgen cannot decode the text") from None
+        raise NotKnownError(text.reason or "chartgen cannot decode this string as YAML or JSON") from None
     line_offsets = [0, *(match.end() for match in re.finditer("\n", text.string))]
 
-    def locate(span: Span | None) -> Location:
+    def locate_span(span: Span | None) -> Location:
         if span is None or not 0 < span.line <= len(line_offsets):
             return value.location
         offset = line_offsets[span.line - 1] - 1
         return text.locate(offset + span.column, offset + span.end_column) or value.location
 
-    def convert(data: Any, path: KeyPath) -> Value:
-        location = locate(decoded.value_spans.get(path))
+    def convert_to_value(data: Any, path: KeyPath) -> Value:
+        """Convert decoded data to a Terraform value with source locations."""
+        location = locate_span(decoded.value_spans.get(path))
         if isinstance(data, list):
-            return Value([convert(item, (*path, index)) for index, item in enumerate(data)], location)
+            return Value([convert_to_value(item, (*path, index)) for index, item in enumerate(data)], location)
         if UNKNOWN_TEXT in (" ".join(data) if isinstance(data, dict) else str(data)):
-            return make_unknown(text.reason or "chartgen cannot decode the text", location)
+            return make_unknown(text.reason or "chartgen cannot decode this string as YAML or JSON", location)
         if isinstance(data, dict):
-            keys = {key: make_string(key, locate(decoded.spans.get((*path, key)))) for key in data}
-            return Value({key: Entry(keys[key], convert(item, (*path, key))) for key, item in data.items()}, location)
+            keys = {key: make_string(key, locate_span(decoded.spans.get((*path, key)))) for key in data}
+            return Value(
+                {key: Entry(keys[key], convert_to_value(item, (*path, key))) for key, item in data.items()}, location
+            )
         return make_string(data, location) if isinstance(data, str) else Value(data, location)
 
-    return convert(decoded.data, ())
+    return convert_to_value(decoded.data, ())

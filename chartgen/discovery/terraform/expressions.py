@@ -57,19 +57,20 @@ def _evaluate_term(nodes: Sequence[Node], scope: Scope) -> Value:
     """Evaluate an operand and the attributes, indexes and splats after it, which tree-sitter makes its siblings."""
     operand, steps = (nodes[1], nodes[3:]) if nodes[0].type == "(" else (nodes[0], nodes[1:])
     location = nodes[0].location._replace(end=nodes[-1].location.end)
-    return _traverse(evaluate(operand, scope), steps, scope, location)
+    return _apply_accessors(evaluate(operand, scope), steps, scope, location)
 
 
-def _traverse(value: Value, steps: Sequence[Node], scope: Scope, location: Location) -> Value:
+def _apply_accessors(value: Value, steps: Sequence[Node], scope: Scope, location: Location) -> Value:
     for step in steps:
         try:
-            value = _take_step(value, step, scope, location)
+            value = _apply_accessor(value, step, scope, location)
         except NotKnownError as error:
             return Value(error.opaque, location)
     return value
 
 
-def _take_step(value: Value, step: Node, scope: Scope, location: Location) -> Value:
+def _apply_accessor(value: Value, step: Node, scope: Scope, location: Location) -> Value:
+    """Apply one attribute access, index or splat to a value."""
     if step.type == "get_attr":
         return get_item(value, make_string(step.children[-1].text, step.location), location)
     if step.type == "index":
@@ -85,8 +86,8 @@ def _take_step(value: Value, step: Node, scope: Scope, location: Location) -> Va
     is_legacy = step.children[0].type == "attr_splat"
     end = next((index for index, node in enumerate(steps) if is_legacy and node.text.startswith("[")), len(steps))
     with scope.budget.descend():
-        result = Value([_traverse(item, steps[:end], scope, location) for item in items], location)
-    return _traverse(result, steps[end:], scope, location)
+        result = Value([_apply_accessors(item, steps[:end], scope, location) for item in items], location)
+    return _apply_accessors(result, steps[end:], scope, location)
 
 
 def _evaluate_unary(node: Node, scope: Scope) -> Value:
@@ -95,6 +96,7 @@ def _evaluate_unary(node: Node, scope: Scope) -> Value:
 
 
 def _evaluate_binary(node: Node, scope: Scope) -> Value:
+    """Evaluate an arithmetic, comparison or logical operator."""
     index = node.children.index(node.select(*_BINARY_OPERATORS)[0])
     symbol = node.children[index].type
     left, right = _evaluate_term(node.children[:index], scope), _evaluate_term(node.children[index + 1 :], scope)
@@ -112,6 +114,7 @@ def _evaluate_binary(node: Node, scope: Scope) -> Value:
 
 
 def _evaluate_conditional(node: Node, scope: Scope) -> Value:
+    """Evaluate `condition ? a : b`, including chained conditionals."""
     # tree-sitter nests `a ? b : c ? d : e` to the left, but Terraform nests it to the right
     operands = node.select("expression")
     while operands[0].unwrap().type == "conditional":
@@ -144,7 +147,7 @@ def _evaluate_object(node: Node, scope: Scope) -> Value:
     return Value(entries, node.location)
 
 
-def _iterate(node: Node, scope: Scope) -> Iterator[Scope]:
+def _iter_loop_scopes(node: Node, scope: Scope) -> Iterator[Scope]:
     """Yield the scope of each iteration of a `for` expression that passes its condition."""
     header = node.select("for_intro")[0]
     conditions = [condition.children[-1] for condition in node.select("for_cond")]
@@ -155,7 +158,9 @@ def _iterate(node: Node, scope: Scope) -> Iterator[Scope]:
 
 
 def _evaluate_for_list(node: Node, scope: Scope) -> Value:
-    return Value([evaluate(node.select("expression")[0], inner) for inner in _iterate(node, scope)], node.location)
+    return Value(
+        [evaluate(node.select("expression")[0], inner) for inner in _iter_loop_scopes(node, scope)], node.location
+    )
 
 
 def _evaluate_for_map(node: Node, scope: Scope) -> Value:
@@ -163,13 +168,14 @@ def _evaluate_for_map(node: Node, scope: Scope) -> Value:
         return _reject_syntax(node, scope)
     key_node, value_node = node.select("expression")
     entries = {}
-    for inner in _iterate(node, scope):
+    for inner in _iter_loop_scopes(node, scope):
         key = evaluate(key_node, inner)
         entries[key.as_string()] = Entry(Value(key.as_text(), key.location), evaluate(value_node, inner))
     return Value(entries, node.location)
 
 
 def _evaluate_call(node: Node, scope: Scope) -> Value:
+    """Evaluate a function call. Raise `NotKnownError` if the function is not supported."""
     name = node.children[0].text
     nodes = [child for arguments in node.select("function_arguments") for child in arguments.children]
     # the arguments of an unsupported function are evaluated too, to learn which files they read
@@ -178,13 +184,13 @@ def _evaluate_call(node: Node, scope: Scope) -> Value:
         arguments[-1:] = arguments[-1].as_list()
     if name not in scope.functions:
         raise NotKnownError(f"chartgen does not evaluate {name}()")
-    if not _accepts(scope.functions[name], len(arguments)):
+    if not _can_take_arguments(scope.functions[name], len(arguments)):
         raise NotKnownError(f"{name}() has the wrong number of arguments")
     scope.budget.spend(sum(argument.size for argument in arguments) // 1000)
     return scope.functions[name](node.location, *arguments)
 
 
-def _accepts(function: Function, argument_count: int) -> bool:
+def _can_take_arguments(function: Function, argument_count: int) -> bool:
     try:
         inspect.signature(function).bind(*range(1 + argument_count))
     except TypeError:

@@ -18,11 +18,11 @@ from chartgen.discovery.terraform.value import (
 )
 
 
-def _try(_call: Location, first: Value, *others: Value) -> Value:
+def _call_try(_call: Location, first: Value, *others: Value) -> Value:
     return next((value for value in (first, *others) if not _has_error(value)), first)
 
 
-def _can(call: Location, value: Value) -> Value:
+def _call_can(call: Location, value: Value) -> Value:
     if not _has_error(value):
         # an unknown part may still turn out to be an error
         value.as_plain()
@@ -33,11 +33,11 @@ def _has_error(value: Value) -> bool:
     return value.is_error or any(map(_has_error, value.children))
 
 
-def _coalesce(_call: Location, first: Value, *others: Value) -> Value:
+def _call_coalesce(_call: Location, first: Value, *others: Value) -> Value:
     return next((value for value in (first, *others) if not _is_blank(value)), first)
 
 
-def _coalescelist(_call: Location, first: Value, *others: Value) -> Value:
+def _call_coalescelist(_call: Location, first: Value, *others: Value) -> Value:
     return next((value for value in (first, *others) if value.as_list()), first)
 
 
@@ -52,13 +52,13 @@ def _is_blank(value: Value) -> bool:
     return value.data is None or isinstance(value.data, Text)
 
 
-def _compact(call: Location, values: Value) -> Value:
+def _call_compact(call: Location, values: Value) -> Value:
     items = [item for item in values.as_partial_list() if item.reason or not _is_blank(item)]
     reason = next((item.reason for item in items if item.reason), "")
     return Value(Opaque(reason, items=tuple(items)) if reason else items, call)
 
 
-def _concat(call: Location, *lists: Value) -> Value:
+def _call_concat(call: Location, *lists: Value) -> Value:
     for value in lists:
         if value.is_error:
             raise value.make_error("a list")
@@ -67,20 +67,22 @@ def _concat(call: Location, *lists: Value) -> Value:
     return Value(Opaque(reason, items=tuple(items)) if reason else items, call)
 
 
-def _flatten(call: Location, values: Value) -> Value:
+def _call_flatten(call: Location, values: Value) -> Value:
     if isinstance(values.data, Opaque):
         return values
     items = values.as_list()
-    lists = (_flatten(call, item) if isinstance(item.data, list | Opaque) else Value([item], call) for item in items)
-    return _concat(call, *lists)
+    lists = (
+        _call_flatten(call, item) if isinstance(item.data, list | Opaque) else Value([item], call) for item in items
+    )
+    return _call_concat(call, *lists)
 
 
-def _merge(call: Location, *maps: Value) -> Value:
+def _call_merge(call: Location, *maps: Value) -> Value:
     entries = {key: entry for value in maps if value.data is not None for key, entry in value.as_map().items()}
     return Value(entries, call)
 
 
-def _lookup(_call: Location, collection: Value, key: Value, default: Value | None = None) -> Value:
+def _call_lookup(_call: Location, collection: Value, key: Value, default: Value | None = None) -> Value:
     if entry := collection.as_map().get(key.as_string()):
         return entry.value
     if default is None:
@@ -88,39 +90,40 @@ def _lookup(_call: Location, collection: Value, key: Value, default: Value | Non
     return default
 
 
-def _element(_call: Location, values: Value, index: Value) -> Value:
+def _call_element(_call: Location, values: Value, index: Value) -> Value:
     if not values.as_list():
         raise values.make_error("a list with items")
     return values.as_list()[int(index.as_number()) % len(values.as_list())]
 
 
-def _one(call: Location, values: Value) -> Value:
+def _call_one(call: Location, values: Value) -> Value:
     if len(values.as_list()) > 1:
         raise values.make_error("at most one item")
     return next(iter(values.as_list()), Value(None, call))
 
 
-def _length(call: Location, value: Value) -> Value:
+def _call_length(call: Location, value: Value) -> Value:
     return Value(len(value.data if isinstance(value.data, list | dict) else value.as_string()), call)
 
 
-def _zipmap(call: Location, keys: Value, values: Value) -> Value:
+def _call_zipmap(call: Location, keys: Value, values: Value) -> Value:
     pairs = zip(keys.as_list(), values.as_list(), strict=False)
     return Value({key.as_string(): Entry(key, value) for key, value in pairs}, call)
 
 
-def _join(call: Location, separator: Value, values: Value) -> Value:
+def _call_join(call: Location, separator: Value, values: Value) -> Value:
     texts = [text for item in values.as_list() for text in (separator.as_text(), item.as_text())]
-    return _concatenate(iter(texts[1:]), call)
+    return _concatenate_texts(iter(texts[1:]), call)
 
 
-def _split(call: Location, separator: Value, value: Value) -> Value:
+def _call_split(call: Location, separator: Value, value: Value) -> Value:
     if not separator.as_string():
         raise NotKnownError("chartgen does not evaluate split() with an empty separator")
     return Value([make_string(part, value.location) for part in value.as_string().split(separator.as_string())], call)
 
 
-def _format(call: Location, template: Value, *arguments: Value) -> Value:
+def _call_format(call: Location, template: Value, *arguments: Value) -> Value:
+    """Evaluate `format()` with the verbs `%s`, `%d`, `%v` and `%t`."""
     remaining = iter(arguments)
 
     def format_verb(verb: str) -> Text:
@@ -131,29 +134,29 @@ def _format(call: Location, template: Value, *arguments: Value) -> Value:
         return argument.as_text()
 
     template.as_string()
-    return _substitute(call, template, "%.?", format_verb)
+    return _replace_matches(call, template, "%.?", format_verb)
 
 
-def _replace(call: Location, value: Value, search: Value, replacement: Value) -> Value:
+def _call_replace(call: Location, value: Value, search: Value, replacement: Value) -> Value:
     if re.fullmatch(r"/.*/|", search.as_string(), re.DOTALL):
         raise NotKnownError("chartgen does not evaluate regular expressions")
     # an unknown piece could contain a match
     value.as_string()
-    return _substitute(call, value, re.escape(search.as_string()), lambda _: replacement.as_text())
+    return _replace_matches(call, value, re.escape(search.as_string()), lambda _: replacement.as_text())
 
 
-def _indent(call: Location, width: Value, value: Value) -> Value:
+def _call_indent(call: Location, width: Value, value: Value) -> Value:
     text, spaces = value.as_text(), " " * min(int(width.as_number()), 1000)
     lines = [line.span() for line in LINE.finditer(text.string)]
-    return _concatenate((_pad_line(text.slice(*line), spaces) for line in lines), call)
+    return _concatenate_texts((_pad_line(text.slice(*line), spaces) for line in lines), call)
 
 
 def _pad_line(line: Text, spaces: str) -> Text:
-    """Append spaces after a line's newline, under the same guards."""
+    """Append spaces after a line's newline, in the same conditional branch as the newline."""
     return Text((*line.pieces, line.pieces[-1]._replace(text=spaces))) if line.string.endswith("\n") else line
 
 
-def _substitute(call: Location, value: Value, pattern: str, substitute: Callable[[str], Text]) -> Value:
+def _replace_matches(call: Location, value: Value, pattern: str, substitute: Callable[[str], Text]) -> Value:
     """Replace each match in a string. The other text keeps its locations."""
     text = value.as_text()
 
@@ -164,10 +167,10 @@ def _substitute(call: Location, value: Value, pattern: str, substitute: Callable
             offset = match.end()
         yield text.slice(offset, len(text.string))
 
-    return _concatenate(generate_parts(), call)
+    return _concatenate_texts(generate_parts(), call)
 
 
-def _concatenate(texts: Iterator[Text], location: Location) -> Value:
+def _concatenate_texts(texts: Iterator[Text], location: Location) -> Value:
     """Join strings, and stop as soon as the result is too large."""
     parts, size = [], 0
     for text in texts:
@@ -178,7 +181,7 @@ def _concatenate(texts: Iterator[Text], location: Location) -> Value:
     return Value(Text.concatenate(parts), location)
 
 
-def _trim(value: Value, *, prefix: str = "", suffix: str = "") -> Value:
+def _trim_patterns(value: Value, *, prefix: str = "", suffix: str = "") -> Value:
     """Remove what two regular expressions match at the start and the end of a string."""
     text = value.as_text()
     start = match.end() if (match := re.match(prefix, text.string)) else 0
@@ -192,36 +195,36 @@ def _convert_unless_null(convert: Callable[[Value], bool | int | float | Text]) 
 
 FUNCTIONS: dict[str, Function] = {
     # collections
-    "coalesce": _coalesce,
-    "coalescelist": _coalescelist,
-    "compact": _compact,
-    "concat": _concat,
+    "coalesce": _call_coalesce,
+    "coalescelist": _call_coalescelist,
+    "compact": _call_compact,
+    "concat": _call_concat,
     "contains": lambda call, values, item: Value(item.as_plain() in map(Value.as_plain, values.as_list()), call),
     "distinct": lambda call, values: Value([*{repr(v.as_plain()): v for v in values.as_list()}.values()], call),
-    "element": _element,
-    "flatten": _flatten,
+    "element": _call_element,
+    "flatten": _call_flatten,
     "keys": lambda call, value: Value([entry.key for entry in value.as_entries()], call),
-    "length": _length,
-    "lookup": _lookup,
+    "length": _call_length,
+    "lookup": _call_lookup,
     "max": lambda _, first, *others: max((first, *others), key=Value.as_number),
-    "merge": _merge,
+    "merge": _call_merge,
     "min": lambda _, first, *others: min((first, *others), key=Value.as_number),
-    "one": _one,
+    "one": _call_one,
     "values": lambda call, value: Value([entry.value for entry in value.as_entries()], call),
-    "zipmap": _zipmap,
+    "zipmap": _call_zipmap,
     # strings
-    "chomp": lambda _, value: _trim(value, suffix=r"(?<![\r\n])[\r\n]*"),
+    "chomp": lambda _, value: _trim_patterns(value, suffix=r"(?<![\r\n])[\r\n]*"),
     "endswith": lambda call, value, suffix: Value(value.as_string().endswith(suffix.as_string()), call),
-    "format": _format,
-    "indent": _indent,
-    "join": _join,
+    "format": _call_format,
+    "indent": _call_indent,
+    "join": _call_join,
     "lower": lambda _, value: make_string(value.as_string().lower(), value.location),
-    "replace": _replace,
-    "split": _split,
+    "replace": _call_replace,
+    "split": _call_split,
     "startswith": lambda call, value, prefix: Value(value.as_string().startswith(prefix.as_string()), call),
-    "trimprefix": lambda _, value, prefix: _trim(value, prefix=re.escape(prefix.as_string())),
-    "trimspace": lambda _, value: _trim(value, prefix=r"\s*", suffix=r"(?<!\s)\s*"),
-    "trimsuffix": lambda _, value, suffix: _trim(value, suffix=re.escape(suffix.as_string())),
+    "trimprefix": lambda _, value, prefix: _trim_patterns(value, prefix=re.escape(prefix.as_string())),
+    "trimspace": lambda _, value: _trim_patterns(value, prefix=r"\s*", suffix=r"(?<!\s)\s*"),
+    "trimsuffix": lambda _, value, suffix: _trim_patterns(value, suffix=re.escape(suffix.as_string())),
     "upper": lambda _, value: make_string(value.as_string().upper(), value.location),
     # encodings
     "jsondecode": encoding.decode,
@@ -229,7 +232,7 @@ FUNCTIONS: dict[str, Function] = {
     "yamldecode": encoding.decode,
     "yamlencode": encoding.encode_yaml,
     # types and errors
-    "can": _can,
+    "can": _call_can,
     "nonsensitive": lambda _, value: value,
     "sensitive": lambda _, value: conceal(value),
     "tobool": _convert_unless_null(Value.as_bool),
@@ -238,5 +241,5 @@ FUNCTIONS: dict[str, Function] = {
     "tonumber": _convert_unless_null(Value.as_number),
     "toset": lambda call, values: make_set(values.as_list(), call),
     "tostring": _convert_unless_null(Value.as_text),
-    "try": _try,
+    "try": _call_try,
 }

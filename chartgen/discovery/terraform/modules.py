@@ -46,17 +46,20 @@ class Module:
         return None if is_circular or len(self.lineage) > MAX_MODULE_DEPTH else directory
 
     def _resolve_name(self, name: str, location: Location) -> Value:
+        """Resolve the first name of a reference: `var`, `local`, `module`, `data`, `path` or a resource type."""
         if name == "data":
-            return _defer(name, lambda label, at: self._refer_to_blocks(("data", label), at), location)
+            return _make_lazy_object(name, lambda label, at: self._resolve_block_type(("data", label), at), location)
         if name == "module":
-            return self._refer_to_blocks(("module",), location)
+            return self._resolve_block_type(("module",), location)
         if name == "path":
-            return _defer(name, self._read_path, location)
+            return _make_lazy_object(name, self._read_path, location)
         if name in ("var", "local"):
-            return _defer(name, self._cache(self._read_variable if name == "var" else self._read_local), location)
-        return self._refer_to_blocks(("resource", name), location)
+            return _make_lazy_object(
+                name, self._cache_reader(self._read_variable if name == "var" else self._read_local), location
+            )
+        return self._resolve_block_type(("resource", name), location)
 
-    def _cache(self, read: Callable[[str, Location], Value]) -> Callable[[str, Location], Value]:
+    def _cache_reader(self, read: Callable[[str, Location], Value]) -> Callable[[str, Location], Value]:
         return lambda name, location: self.workspace.evaluate_once((read, name), partial(read, name, location))
 
     def _read_path(self, name: str, location: Location) -> Value:
@@ -71,6 +74,7 @@ class Module:
         return evaluate(self.files.locals[name], self.scope)
 
     def _read_variable(self, name: str, _location: Location) -> Value:
+        """Return an input variable's argument or default, converted to its type and redacted if sensitive."""
         if (block := self.files.blocks.get(("variable", name))) is None:
             raise NotKnownError(f"var.{name} is not declared")
         value = self._find_argument(name)
@@ -89,11 +93,11 @@ class Module:
         node = self._call.block.attributes.get(name)
         return evaluate(node, self._call.instance.scope) if node else None
 
-    def _refer_to_blocks(self, prefix: tuple[str, ...], location: Location) -> Value:
+    def _resolve_block_type(self, prefix: tuple[str, ...], location: Location) -> Value:
         """Return the object whose attributes are the module calls, or the resources or data sources of one type."""
-        return _defer(prefix[-1], lambda label, at: self._refer_to_block((*prefix, label), at), location)
+        return _make_lazy_object(prefix[-1], lambda label, at: self._resolve_block((*prefix, label), at), location)
 
-    def _refer_to_block(self, key: tuple[str, ...], location: Location) -> Value:
+    def _resolve_block(self, key: tuple[str, ...], location: Location) -> Value:
         """Return a block's only instance, or the list or map of its instances."""
         address = ".".join(key).removeprefix("resource.")
         if (block := self.files.blocks.get(key)) is None:
@@ -103,13 +107,16 @@ class Module:
         if instances and instances[0].reason:
             raise NotKnownError(instances[0].reason)
         read = self._read_output if block.type == "module" else partial(read_resource_attribute, self.workspace)
-        objects = {instance.key: _defer(address, partial(read, block, instance), location) for instance in instances}
+        objects = {
+            instance.key: _make_lazy_object(address, partial(read, block, instance), location) for instance in instances
+        }
         if "for_each" in block.attributes:
             entries = {str(key): Entry(make_string(str(key), location), item) for key, item in objects.items()}
             return Value(entries, location)
         return Value([*objects.values()], location) if "count" in block.attributes else objects[None]
 
     def _read_output(self, block: Block, instance: Instance, name: str, _location: Location) -> Value:
+        """Evaluate an output of a local child module. Raise `NotKnownError` for any other module."""
         if directory := self.find_child_directory(block):
             child = Module(self.workspace, directory, Call(self, block, instance))
             self.workspace.reads.files.update(child.files.names)
@@ -120,7 +127,7 @@ class Module:
         raise NotKnownError(f"module.{block.labels[0]}.{name} is known only when Terraform runs")
 
 
-def _defer(name: str, get_attribute: Callable[[str, Location], Value], location: Location) -> Value:
+def _make_lazy_object(name: str, get_attribute: Callable[[str, Location], Value], location: Location) -> Value:
     """Return an object whose attributes are evaluated on demand."""
     return Value(Opaque(f"{name} is known only when Terraform runs", get_attribute=get_attribute), location)
 

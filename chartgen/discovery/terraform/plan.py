@@ -33,27 +33,32 @@ def read_plan(repository: Repository, name: str, text: str) -> Discovery | None:
 
 
 def _read_release(name: str, resource: Any) -> Release | None:
-    change = _get(resource, "change")
-    after, unknown, sensitive = (_get(change, key) for key in ("after", "after_unknown", "after_sensitive"))
-    if _get(resource, "type") != "helm_release" or not isinstance(after, dict):
+    """Return the planned release for an entry of `resource_changes`, or None if it is no `helm_release`."""
+    change = _get_entry(resource, "change")
+    after, unknown, sensitive = (_get_entry(change, key) for key in ("after", "after_unknown", "after_sensitive"))
+    if _get_entry(resource, "type") != "helm_release" or not isinstance(after, dict):
         return None
     address = str(resource.get("address"))
     arguments = {
-        key: _convert(f"{name}: {address}.{key}", after.get(key), _get(unknown, key), _get(sensitive, key))
+        key: _convert_plan_value(
+            f"{name}: {address}.{key}", after.get(key), _get_entry(unknown, key), _get_entry(sensitive, key)
+        )
         for key in ARGUMENTS
     }
     return Release(address, Location(Document(name, ""), 0, 0), arguments, get_directory(name))
 
 
-def _convert(label: str, data: Any, unknown: Any, sensitive: Any, depth: int = 0) -> Value:
-    """Convert part of a plan. `unknown` and `sensitive` are true, or mirror the structure of `data`."""
+def _convert_plan_value(label: str, data: Any, unknown: Any, sensitive: Any, depth: int = 0) -> Value:
+    """Convert JSON from a plan to a `Value`. `unknown` and `sensitive` are true or mirror the shape of `data`."""
     location = _make_location(label, "")
 
     def convert_item(key: str | int) -> Value:
         # provider 2 marks a whole list of assignments as sensitive
-        is_sensitive = key not in ("name", "type") if sensitive is True else _get(sensitive, key)
+        is_sensitive = key not in ("name", "type") if sensitive is True else _get_entry(sensitive, key)
         suffix = f"[{key}]" if isinstance(key, int) else f".{key}"
-        return _convert(label + suffix, _get(data, key), _get(unknown, key), is_sensitive, depth + 1)
+        return _convert_plan_value(
+            label + suffix, _get_entry(data, key), _get_entry(unknown, key), is_sensitive, depth + 1
+        )
 
     if unknown is True or depth > _MAX_DEPTH:
         return make_unknown("the value is known only after apply", location)
@@ -72,6 +77,6 @@ def _make_location(label: str, text: str) -> Location:
     return Location(Document(f"<{label}>", text), 0, len(text))
 
 
-def _get(data: Any, key: str | int) -> Any:
+def _get_entry(data: Any, key: str | int) -> Any:
     """Return an entry of a map or list, or None."""
     return tree.get_value(data, (key,))

@@ -26,14 +26,14 @@ def read_deployments(repository: Repository) -> Discovery:
     """Return the releases of HashiCorp's chart in every root module, which is a module that no other module calls."""
     configuration = Configuration(repository)
     callers = configuration.find_callers()
-    reader = _Reader(configuration, callers)
+    reader = _ReleaseCollector(configuration, callers)
     for directory in sorted(callers):
         if not callers[directory]:
             reader.read_root(directory)
     return Discovery(tuple(reader.deployments), frozenset(reader.foreign_files), tuple(configuration.findings))
 
 
-class _Reader:
+class _ReleaseCollector:
     """Collects releases. `directories` are the modules that have a release or lead to one."""
 
     def __init__(self, configuration: Configuration, directories: Collection[str]) -> None:
@@ -49,17 +49,17 @@ class _Reader:
     def read_module(self, module: Module) -> None:
         """Read the releases of a module and of the modules that it calls."""
         for block in module.files.select("resource", "helm_release"):
-            for instance in self.expand(module, block):
+            for instance in self.expand_block(module, block):
                 module.workspace.start_release()
                 self.read_release(module, block, instance)
         for block in module.files.select("module"):
             directory = module.find_child_directory(block)
             if directory is not None and directory in self.directories:
-                for instance in self.expand(module, block):
+                for instance in self.expand_block(module, block):
                     self.read_module(Module(module.workspace, directory, Call(module, block, instance)))
 
-    def expand(self, module: Module, block: Block) -> list[Instance]:
-        """Return the instances of a release or module call that will be read, and report it if there are none."""
+    def expand_block(self, module: Module, block: Block) -> list[Instance]:
+        """Return the instances of a release or module call. Record a finding if the block is skipped."""
         module.workspace.start_release()
         instances = expand_instances(block, module.scope)
         if len(instances) > self.instances_left:
@@ -67,17 +67,18 @@ class _Reader:
             return []
         self.instances_left -= len(instances)
         if not instances and block.body and "consul" in block.location.text + block.body.text:
-            self.report_skipped(block, "it has no instances with the variables in the repository", "note")
+            self.report_skipped(block, "the block has no instances with the variables in the repository", "note")
         return instances
 
     def report_skipped(self, block: Block, reason: str, weight: Weight) -> None:
         name = ".".join((block.type, *block.labels)).removeprefix("resource.")
-        message, hint = f"{name} was skipped because {reason}", "to check it, pass a plan to `chartgen check`"
+        message, hint = f"{name} was skipped because {reason}", "to check the block, pass a plan to `chartgen check`"
         finding = Finding("file-skipped", message, weight, spans=(block.location.to_span(),), hint=hint)
         if finding not in self.configuration.findings:
             self.configuration.findings.append(finding)
 
     def read_release(self, module: Module, block: Block, instance: Instance) -> None:
+        """Record the Consul deployments of one `helm_release` instance, or the values files of another chart."""
         repository, workspace = self.configuration.repository, module.workspace
         address = f"{module.prefix}helm_release.{block.labels[1]}{instance.suffix}"
         release = Release(address, block.location, _evaluate_arguments(block, instance.scope), workspace.directory)
@@ -107,7 +108,7 @@ def _evaluate_assignment(block: Block, instance: Instance) -> Value:
 
 
 def _report_missing_files(reads: Reads) -> Iterator[Finding]:
-    """Warn about files that do not exist. They are no error, because they may be generated or kept out of git."""
+    """Warn about missing files. These are not errors, because the files may be generated or ignored by git."""
     for name, call in reads.missing.items():
-        hint = "relative paths start at the root module; use path.module for a file beside this one"
+        hint = "relative paths start at the root module; use path.module for a file in the current module"
         yield Finding("file-not-found", f"file not found: {name}", "unwise", spans=(call.to_span(),), hint=hint)

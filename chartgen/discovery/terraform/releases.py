@@ -44,7 +44,7 @@ class Release:
 
 
 def identify_chart(repository: Repository, release: Release) -> ChartIdentity:
-    """Return whose chart a release installs."""
+    """Identify the chart that a `helm_release` installs from its `chart` and `repository` arguments."""
     chart, source = release.get_string("chart"), release.get_string("repository")
     if chart is None:
         return ChartIdentity("uncertain" if re.search("consul|hashicorp", f"{release.address} {source}") else "other")
@@ -69,7 +69,7 @@ def _is_compiled_archive(repository: Repository, name: str) -> bool:
 
 
 def find_chart_directory(repository: Repository, release: Release) -> str | None:
-    """Return the directory that a release's chart names if it is local. The directory need not exist."""
+    """Return the path of a release's local chart, which need not exist, or None for a remote chart."""
     chart, source = release.get_string("chart"), release.get_string("repository")
     is_source_unknown = "repository" in release.arguments and release.arguments["repository"].reason
     if chart is None or is_source_unknown or (source is not None and not source.startswith((".", "/"))):
@@ -113,9 +113,10 @@ def build_deployment(repository: Repository, release: Release, identity: ChartId
 
 
 def _build_layers(repository: Repository, release: Release) -> tuple[Layer, ...]:
-    # secrets are concealed before any span is made, because a span holds its whole line
+    """Return the layers from a release's `values`, followed by its `set` assignments."""
+    # secrets are redacted before any span is made, because a span holds its whole line
     assignments = [
-        (argument, _conceal_assignment(item) if argument in SENSITIVE_ARGUMENTS else item)
+        (argument, _redact_set_value(item) if argument in SENSITIVE_ARGUMENTS else item)
         for argument in SET_ARGUMENTS
         for item in release.get_items(argument)
     ]
@@ -125,7 +126,8 @@ def _build_layers(repository: Repository, release: Release) -> tuple[Layer, ...]
     )
 
 
-def _conceal_assignment(assignment: Value) -> Value:
+def _redact_set_value(assignment: Value) -> Value:
+    """Return a `set_sensitive` or `set_wo` assignment with its value redacted."""
     if not isinstance(assignment.data, dict) or "value" not in assignment.data:
         return assignment
     entry = assignment.data["value"]

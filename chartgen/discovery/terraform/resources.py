@@ -1,4 +1,4 @@
-"""The attributes of resources and data sources that follow from the configuration alone."""
+"""The attributes of resources and data sources that are known without running Terraform."""
 
 from chartgen.discovery.terraform.blocks import Instance
 from chartgen.discovery.terraform.expressions import evaluate

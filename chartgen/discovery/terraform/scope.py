@@ -19,7 +19,7 @@ Function: TypeAlias = Callable[..., Value]
 
 @dataclass
 class Budget:
-    """The work that is left for evaluating one release."""
+    """The remaining evaluation steps and the current nesting depth for one release."""
 
     steps: int = MAX_STEPS
     nesting: int = 0
@@ -28,7 +28,7 @@ class Budget:
         self.steps = MAX_STEPS
 
     def spend(self, steps: int = 1) -> None:
-        """Raise `NotKnownError` if the budget is used up."""
+        """Subtract steps from the budget. Raise `NotKnownError` if the budget is exhausted."""
         self.steps -= steps
         if self.steps < 0:
             raise NotKnownError("the configuration takes too many steps to evaluate")

@@ -29,6 +29,7 @@ def build_set_layer(argument: str, assignment: Value) -> Layer:
 
 
 def _parse_assignment(argument: str, fields: Mapping[str, Value]) -> Layer:
+    """Return the layer for the `name`, `value` and `type` of one assignment."""
     name, kind = fields["name"], fields.get("type")
     if name.reason:
         return _parse_partial_name(name)

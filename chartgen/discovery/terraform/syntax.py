@@ -15,7 +15,7 @@ _TEMPLATE_END = "\nEND_OF_CHARTGEN_TEMPLATE\n"
 
 
 @dataclass(frozen=True)
-class _Input:
+class _ParserInput:
     """The bytes that were parsed. `prefix_length` characters precede the document's text."""
 
     document: Document
@@ -30,7 +30,7 @@ class _Input:
 class Node:
     """A node of tree-sitter's tree, without comments and with character offsets."""
 
-    def __init__(self, node: tree_sitter.Node, parsed: _Input) -> None:
+    def __init__(self, node: tree_sitter.Node, parsed: _ParserInput) -> None:
         self._node, self._input = node, parsed
         self.type = node.type
 
@@ -103,7 +103,7 @@ class Block:
 
 
 class HclSyntaxError(Exception):
-    """A document is not valid HCL."""
+    """Raised when a document is not valid HCL."""
 
     def __init__(self, location: Location) -> None:
         super().__init__(f"{location.document.name} is not valid HCL")
@@ -112,20 +112,21 @@ class HclSyntaxError(Exception):
 
 def parse_file(document: Document) -> Block:
     """Parse a configuration or variables file. Raise `HclSyntaxError` if it is invalid."""
-    bodies = _parse(document, "", "\n").select("body")
+    bodies = _parse_hcl(document, "", "\n").select("body")
     return Block("", (), Location(document, 0, 0), bodies[0] if bodies else None)
 
 
 def parse_template(document: Document) -> Node:
     """Parse a template file as a heredoc. Raise `HclSyntaxError` if it is invalid."""
-    body = _parse(document, _TEMPLATE_START, _TEMPLATE_END).select("body")[0]
+    body = _parse_hcl(document, _TEMPLATE_START, _TEMPLATE_END).select("body")[0]
     return body.select("attribute")[0].children[-1].unwrap()
 
 
-def _parse(document: Document, prefix: str, suffix: str) -> Node:
+def _parse_hcl(document: Document, prefix: str, suffix: str) -> Node:
+    """Parse a document wrapped in `prefix` and `suffix`. Raise `HclSyntaxError` if it is invalid."""
     text = prefix + document.text + suffix
     data = text.encode(errors="replace")
-    root = Node(_get_parser().parse(data).root_node, _Input(document, data, text.isascii(), len(prefix)))
+    root = Node(_get_parser().parse(data).root_node, _ParserInput(document, data, text.isascii(), len(prefix)))
     if location := root.find_error():
         raise HclSyntaxError(location)
     return root

@@ -33,23 +33,24 @@ def render_inline_template(node: Node, scope: Scope, evaluate: Evaluate) -> Valu
     document, start, end = node.location
     if node.type == "heredoc_template":
         body = Location(document, document.text.index("\n", start) + 1, document.text.rindex("\n", start, end) + 1)
-        tokens = _tokenize(node, body, _HEREDOC_ESCAPE)
+        tokens = _tokenize_template(node, body, _HEREDOC_ESCAPE)
         if node.children[0].text == "<<-":
             _remove_indentation(tokens)
     else:
         quote = node.select("quoted_template_start")[0].location
-        tokens = _tokenize(node, Location(document, quote.end, end - 1), _QUOTED_ESCAPE)
-    return _Renderer(evaluate, node.location).render_value(tokens, scope)
+        tokens = _tokenize_template(node, Location(document, quote.end, end - 1), _QUOTED_ESCAPE)
+    return _TemplateRenderer(evaluate, node.location).render_value(tokens, scope)
 
 
 def render_template_file(node: Node, scope: Scope, evaluate: Evaluate) -> Value:
     """Render the result of `parse_template`."""
     document = node.location.document
     body = Location(document, 0, len(document.text))
-    return _Renderer(evaluate, body).render_value(_tokenize(node, body, _HEREDOC_ESCAPE), scope)
+    return _TemplateRenderer(evaluate, body).render_value(_tokenize_template(node, body, _HEREDOC_ESCAPE), scope)
 
 
-def _tokenize(template: Node, body: Location, escape: re.Pattern[str]) -> list[_Token]:
+def _tokenize_template(template: Node, body: Location, escape: re.Pattern[str]) -> list[_Token]:
+    """Split a template into lines of literal text, interpolations and directives."""
     tokens: list[_Token] = []
     offset = body.start
     for node in _find_markup(template):
@@ -61,6 +62,7 @@ def _tokenize(template: Node, body: Location, escape: re.Pattern[str]) -> list[_
 
 
 def _find_markup(template: Node) -> Iterator[Node]:
+    """Yield a template's `${…}` and `%{…}` nodes in order."""
     pending = template.children[::-1]
     while pending:
         node = pending.pop()
@@ -73,18 +75,19 @@ def _find_markup(template: Node) -> Iterator[Node]:
 
 
 def _read_lines(location: Location, escape: re.Pattern[str]) -> Iterator[Text]:
+    """Yield each line of literal text with its escape sequences decoded."""
     document = location.document
     for line in LINE.finditer(document.text, location.start, location.end):
         pieces, offset = [], line.start()
         for match in escape.finditer(document.text, line.start(), line.end()):
             literal = Location(document, offset, match.start())
-            pieces += [Piece(literal.text, literal), Piece(_unescape(match[0]), Location(document, *match.span()))]
+            pieces += [Piece(literal.text, literal), Piece(_decode_escape(match[0]), Location(document, *match.span()))]
             offset = match.end()
         rest = Location(document, offset, line.end())
         yield Text((*pieces, Piece(rest.text, rest)))
 
 
-def _unescape(sequence: str) -> str:
+def _decode_escape(sequence: str) -> str:
     if not sequence.startswith("\\"):
         return sequence[1:]
     if len(sequence) == 2:
@@ -130,16 +133,16 @@ def _measure_indentation(line: Text) -> int:
 
 
 @dataclass
-class _Renderer:
+class _TemplateRenderer:
     evaluate: Evaluate
     location: Location
     length: int = 0
 
     def render_value(self, tokens: Sequence[_Token], scope: Scope) -> Value:
-        """Render a template. One that is a single interpolation keeps the type of its value."""
+        """Render a template to a value. A template with only one interpolation keeps that value's type."""
         if len(tokens) == 1 and isinstance(tokens[0], Node):
             return self.evaluate_markup(tokens[0], scope)
-        return Value(self.render(tokens, scope), self.location)
+        return Value(self.render_tokens(tokens, scope), self.location)
 
     def evaluate_markup(self, node: Node, scope: Scope) -> Value:
         expressions = node.select("expression")
@@ -147,7 +150,8 @@ class _Renderer:
             raise NotKnownError("the template has an empty interpolation")
         return self.evaluate(expressions[0], scope)
 
-    def render(self, tokens: Sequence[_Token], scope: Scope) -> Text:
+    def render_tokens(self, tokens: Sequence[_Token], scope: Scope) -> Text:
+        """Render literal text, interpolations and directives to a string."""
         texts = []
         remaining = iter(tokens)
         with scope.budget.descend():
@@ -164,19 +168,23 @@ class _Renderer:
         return Text.concatenate(texts)
 
     def render_if(self, header: Node, branches: Sequence[Sequence[_Token]], scope: Scope) -> Text:
+        """Render an `if` directive. If the condition is unknown, render both branches with guards."""
         condition = self.evaluate_markup(header, scope)
         if not condition.reason or condition.is_error:
-            return self.render(branches[0 if condition.as_bool() else 1], scope)
+            return self.render_tokens(branches[0 if condition.as_bool() else 1], scope)
         return Text.concatenate(
             self.render_guarded(branch, scope, Guard(header.location, index == 1, condition.reason))
             for index, branch in enumerate(branches)
         )
 
     def render_for(self, header: Node, branches: Sequence[Sequence[_Token]], scope: Scope) -> Text:
+        """Render a `for` directive. If the collection is unknown, render the body once with a guard."""
         collection = self.evaluate_markup(header, scope)
         if not collection.reason or collection.is_error:
             entries = collection.as_entries()
-            return Text.concatenate(self.render(branches[0], scope.bind_loop(header, entry)) for entry in entries)
+            return Text.concatenate(
+                self.render_tokens(branches[0], scope.bind_loop(header, entry)) for entry in entries
+            )
         item = make_unknown(collection.reason, header.location)
         guard = Guard(header.location, False, collection.reason)
         return self.render_guarded(branches[0], scope.bind_loop(header, Entry(item, item)), guard)
@@ -184,7 +192,7 @@ class _Renderer:
     def render_guarded(self, tokens: Sequence[_Token], scope: Scope, guard: Guard) -> Text:
         """Render a branch that may not be taken. If it fails, only the branch is unknown."""
         try:
-            return self.render(tokens, scope).guard(guard)
+            return self.render_tokens(tokens, scope).guard(guard)
         except NotKnownError:
             return make_unknown(guard.reason, guard.location).as_text().guard(guard)
 

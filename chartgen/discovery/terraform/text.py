@@ -130,7 +130,7 @@ class Text:
         return location
 
     def guard(self, guard: Guard) -> "Text":
-        """Return the same text as a branch that may not be taken."""
+        """Return a copy with each piece marked as belonging to a branch that may not be taken."""
         return Text(tuple(piece._replace(guards=piece.guards | {guard}) for piece in self.pieces))
 
     def to_segments(self) -> list[Segment]:

@@ -44,7 +44,7 @@ Data: TypeAlias = "bool | int | float | Text | list[Value] | dict[str, Entry] | 
 
 
 class NotKnownError(Exception):
-    """Evaluation needs a value that is unknown, so its result is unknown too."""
+    """Raised when an expression cannot be evaluated from the repository alone."""
 
     def __init__(self, reason: str, *, is_error: bool = False) -> None:
         super().__init__(reason)
@@ -191,13 +191,13 @@ def make_set(items: Iterable[Value], location: Location) -> Value:
 
 
 def find_whole_file(value: Value) -> Document | None:
-    """Return the file whose unchanged text a value is, if any."""
+    """Return the document if a value is the complete, unchanged text of a file; otherwise return None."""
     document = value.location.document
     return document if value.data == Text.at(document.text, Location(document, 0, len(document.text))) else None
 
 
 def conceal(value: Value) -> Value:
-    """Make every scalar of a sensitive value unknown, and mask the text in which it is written. Keys stay known."""
+    """Replace each scalar of a sensitive value with an unknown value, and redact its source text."""
     if isinstance(value.data, list | dict):
         return value.map_children(conceal)
     if value.data is None:

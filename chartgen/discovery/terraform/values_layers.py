@@ -32,19 +32,20 @@ def build_values_layer(repository: Repository, value: Value) -> Layer:
 
 
 def _parse_branches(text: Text, span: Span) -> Layer:
+    """Parse YAML with conditional branches into a layer in which the values set by any branch are unknown."""
     branches = list(dict.fromkeys(piece.guards for piece in text.pieces if piece.guards))
     if len(branches) > MAX_BRANCHES:
         return build_unknown_layer(span, text.reason)
 
-    def parse(taken: Collection[Guard]) -> Layer:
+    def parse_variant(taken: Collection[Guard]) -> Layer:
         pieces = tuple(piece for piece in text.pieces if piece.guards.issubset(taken))
         layer = parse_text_layer(span.source, Text(pieces).to_segments())
         # this combination of branches may never occur
         return build_unknown_layer(span, text.reason) if has_errors(layer.findings) else layer
 
-    base, variants = parse(()), [parse(guards) for guards in branches]
+    base, variants = parse_variant(()), [parse_variant(guards) for guards in branches]
     all_guards = frozenset().union(*branches)
-    extremes = [parse({guard for guard in all_guards if guard.is_else == is_else}) for is_else in (False, True)]
+    extremes = [parse_variant({guard for guard in all_guards if guard.is_else == is_else}) for is_else in (False, True)]
     if _has_moving_keys([base, *variants, *extremes]):
         return build_unknown_layer(span, text.reason)
     for guards, variant in zip(branches, variants, strict=True):
@@ -66,7 +67,7 @@ def _has_moving_keys(variants: Sequence[Layer]) -> bool:
 
 
 def _add_branch(base: Layer, variant: Layer, reason: str) -> Layer:
-    """Make everything unknown that a variant sets differently."""
+    """Return `base` with each value that differs in `variant` marked as unknown."""
     data, unknown = base.source.data, {entry.path: entry for entry in base.unknown}
     for entry in (*variant.unknown, *_find_changes(data, variant, reason, unknown)):
         unknown.setdefault(entry.path, entry)

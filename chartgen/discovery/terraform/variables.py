@@ -39,6 +39,7 @@ def _parse_constraint(constraint: Node) -> tuple[str, list[Node]]:
 
 
 def _convert_object(value: Value, attributes: Node, scope: Scope) -> Value:
+    """Convert a map to an `object({…})` type, filling in the defaults of optional attributes."""
     given, entries = value.as_map(), {}
     for element in attributes.select("object_elem"):
         name_node, constraint = element.select("expression")

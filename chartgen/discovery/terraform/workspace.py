@@ -18,7 +18,7 @@ from chartgen.discovery.terraform.value import NotKnownError, Value, find_whole_
 
 @dataclass
 class Reads:
-    """The files that an evaluation read, and the calls that named a file that does not exist."""
+    """The files that an evaluation read, and the location of each reference to a missing file."""
 
     files: set[str] = field(default_factory=set)
     missing: dict[str, Location] = field(default_factory=dict)
@@ -53,7 +53,7 @@ class Workspace:
         self.reads = Reads()
 
     def evaluate_once(self, key: Hashable, compute: Callable[[], Value]) -> Value:
-        """Return a cached value. Its files count as read each time."""
+        """Compute a value once per key, and record the files that it reads on every call."""
         if key not in self._results:
             outer, self.reads = self.reads, Reads()
             try:
@@ -108,12 +108,12 @@ class Workspace:
         except HclSyntaxError:
             raise NotKnownError(f"{document.name} is not a valid template") from None
 
-        def resolve(name: str, location: Location) -> Value:
+        def resolve_variable(name: str, location: Location) -> Value:
             entry = names.as_map().get(name)
             return entry.value if entry else _reject_name(name, location)
 
         self.budget.spend(len(document.text) // 100)
-        return render_template_file(node, Scope(resolve, self.scope.functions, self.budget), evaluate)
+        return render_template_file(node, Scope(resolve_variable, self.scope.functions, self.budget), evaluate)
 
     def _check_file_exists(self, call: Location, path: Value) -> Value:
         name = self._resolve_path(path)
