@@ -28,7 +28,10 @@ class Comments:
 
 
 def collect_comments(deployment: Deployment, repository: Repository) -> dict[KeyPath, Comments]:
-    """Return the comments by key. The path `()` has those at the end of a values file. Secrets are left out."""
+    """Return a deployment's comments by key path, omitting comments that contain secrets.
+
+    The path `()` holds the comments at the end of a values file.
+    """
     comments: dict[KeyPath, Comments] = defaultdict(Comments)
     secrets = [secret for layer in deployment.layers for secret in layer.secrets]
     secrets += [secret.text for layer in deployment.layers for secret in find_secrets(layer.source.data)]
@@ -44,24 +47,24 @@ def collect_comments(deployment: Deployment, repository: Repository) -> dict[Key
 
 
 def _iter_comments(source: Source, repository: Repository) -> Iterator[tuple[KeyPath, bool, Span, str]]:
-    """Yield the path, whether it is above the key, the location and the text of each comment."""
+    """Yield (key path, is above the key, location, text) for each comment in a source."""
     # lines of a block scalar may look like comments
     content = {line.strip() for _, text in iter_strings(source.data) if "\n" in text for line in text.splitlines()}
     paths = [path for path, _ in source.edits] or [*source.spans]
     for path, key in ((path, source.spans[path]) for path in paths if source.spans.get(path, Span("", 0, 0)).line):
         lines = (repository.read_text(key.source) or "").split("\n")
         has_opener = bool(source.edits) and key.line > 1 and _OPENER.fullmatch(lines[key.line - 2]) is not None
-        for number, text in _read_above(lines, key.line - has_opener, content):
+        for number, text in _read_comments_above(lines, key.line - has_opener, content):
             yield path, True, key._replace(line=number), text
         for span in (key, source.value_spans.get(path, key)):
             if span.source == key.source and (match := _TRAILING.fullmatch(span.text, span.end_column - 1)):
                 yield path, False, span, match[1]
     if not source.is_embedded:
-        for number, text in _read_above(source.lines, len(source.lines) + 1, content):
+        for number, text in _read_comments_above(source.lines, len(source.lines) + 1, content):
             yield (), True, Span(source.name, number, 1), text
 
 
-def _read_above(lines: Sequence[str], number: int, content: set[str]) -> list[tuple[int, str]]:
+def _read_comments_above(lines: Sequence[str], number: int, content: set[str]) -> list[tuple[int, str]]:
     """Return the number and text of the comments between a line and the previous line of code."""
     comments = []
     for index in reversed(range(min(number - 1, len(lines)))):

@@ -1,4 +1,4 @@
-"""Format the values file and the chartgen.yaml of an adoption plan."""
+"""Format the values file and the chartgen.yaml for an adoption plan."""
 
 import io
 import json
@@ -28,16 +28,16 @@ def format_values_file(plan: AdoptionPlan, comments: Mapping[KeyPath, Comments])
     header += [f"TODO: add {format_path(path) or 'the values'} from {span}" for path, span, _ in plan.missing]
     footer = annotated.get((), Comments()).above
     for use_blocks in (True, False):
-        body = _dump(_build_node(plan.values, (), annotated, use_blocks=use_blocks))
+        body = _dump_yaml(_build_yaml_node(plan.values, (), annotated, use_blocks=use_blocks))
         text = f"{_format_comments(header)}\n{body}{_format_comments(footer)}"
-        if _is_read_as(text, plan.values):
+        if _is_parsed_as(text, plan.values):
             return text
-    message = f"the values of {plan.deployment.name} cannot be written as YAML without changing them"
+    message = f"the values of {plan.deployment.name} cannot be written as YAML without loss; copy the values by hand"
     raise Rejected([Finding("bad-value", message, spans=(plan.deployment.span,))])
 
 
 def format_build_file(plan: AdoptionPlan, values_file: str) -> str:
-    """Return the chartgen.yaml, with as much of the target as the deployment determines."""
+    """Return the text of chartgen.yaml, with a TODO comment for an unknown release name or namespace."""
     target = {"consul": plan.consul, "release": plan.deployment.release, "namespace": plan.deployment.namespace}
     lines = ["charts:", f"  - name: {CHART_NAME}", "    values:", f"      - {_format_string(values_file)}"]
     for key, value in target.items():
@@ -55,14 +55,14 @@ def _format_comments(lines: list[str]) -> str:
     return "".join(f"# {replace_nonprintable(line)}".rstrip() + "\n" for line in lines)
 
 
-def _is_read_as(text: str, expected: Mapping[str, Any]) -> bool:
+def _is_parsed_as(text: str, expected: Mapping[str, Any]) -> bool:
     try:
         return tree.is_identical(source.read_text(text, "").data, source.read_mapping(expected).data)
     except Rejected:
         return False
 
 
-def _dump(node: Any) -> str:
+def _dump_yaml(node: Any) -> str:
     yaml, stream = YAML(), io.StringIO()
     yaml.indent(mapping=2, sequence=4, offset=2)
     yaml.width = 2**20
@@ -73,7 +73,7 @@ def _dump(node: Any) -> str:
     return stream.getvalue()
 
 
-def _build_node(value: Any, path: KeyPath, comments: Mapping[KeyPath, Comments], *, use_blocks: bool) -> Any:
+def _build_yaml_node(value: Any, path: KeyPath, comments: Mapping[KeyPath, Comments], *, use_blocks: bool) -> Any:
     """Convert data to ruamel.yaml's types. Strings are quoted for YAML 1.1, which Helm reads and ruamel does not."""
     if isinstance(value, str):
         if use_blocks and "\n" in value and value.replace("\n", "").isprintable():
@@ -81,13 +81,15 @@ def _build_node(value: Any, path: KeyPath, comments: Mapping[KeyPath, Comments],
         is_plain = helm_scalar.can_omit_quotes(value) or (helm_scalar.is_plain_in_yaml_11(value) and ":" not in value)
         return value if is_plain else DoubleQuotedScalarString(value)
     if isinstance(value, list):
-        items = (_build_node(item, (*path, index), comments, use_blocks=use_blocks) for index, item in enumerate(value))
+        items = (
+            _build_yaml_node(item, (*path, index), comments, use_blocks=use_blocks) for index, item in enumerate(value)
+        )
         return CommentedSeq(items)
     if not isinstance(value, Mapping):
         return value
     node = CommentedMap()
     for key, item in value.items():
-        node[_build_node(key, (), {}, use_blocks=False)] = _build_node(
+        node[_build_yaml_node(key, (), {}, use_blocks=False)] = _build_yaml_node(
             item, (*path, key), comments, use_blocks=use_blocks
         )
         # a list is replaced as a whole, so the comments of its items go above it
@@ -97,6 +99,7 @@ def _build_node(value: Any, path: KeyPath, comments: Mapping[KeyPath, Comments],
 
 
 def _attach_comments(node: CommentedMap, path: KeyPath, comments: Mapping[KeyPath, Comments]) -> None:
+    """Attach the original comments of the key at `path` to its entry in `node`."""
     key, own = path[-1], comments.get(path, Comments())
     above, beside = [*own.above], [*own.beside]
     is_one_line = not isinstance(node[key], (Mapping, list, LiteralScalarString))

@@ -23,7 +23,7 @@ _HELM_EXPORT = "helm get manifest {release} --namespace {namespace}"
 
 
 class _ToolSteps(NamedTuple):
-    """How one tool switches charts. The texts are templates for the fields of `_list_fields`."""
+    """The instructions for switching charts with one tool, as format strings for `_build_template_fields`."""
 
     # prints the running manifests
     export: str
@@ -37,14 +37,14 @@ class _ToolSteps(NamedTuple):
 _STEPS: dict[Tool, _ToolSteps] = {
     "terraform": _ToolSteps(
         _HELM_EXPORT,
-        "remove `repository`, `version`, `values` and every `set`, keep `name` and `namespace`, and add",
+        "remove `repository`, `version`, `values` and every `set`, keep `name` and `namespace`, and add these lines",
         'chart        = "${{path.module}}/{archive}"\nreuse_values = false\nreset_values = true\n',
         "values",
     ),
     "flux": _ToolSteps(
         _HELM_EXPORT,
         "remove `chart`, `values` and `valuesFrom`, keep the names and namespaces, and add an OCIRepository for\n"
-        f"oci://{_REGISTRY}/{CHART_NAME} with the tag {_FIRST_VERSION} (see docs/guides/flux.md). Refer to it with",
+        f"oci://{_REGISTRY}/{CHART_NAME} with the tag {_FIRST_VERSION} (see docs/guides/flux.md). Then add",
         f"spec:\n  chartRef:\n    kind: OCIRepository\n    name: {CHART_NAME}\n  upgrade:\n    preserveValues: false\n",
         "  values",
         needs_registry=True,
@@ -59,7 +59,7 @@ _STEPS: dict[Tool, _ToolSteps] = {
     ),
     "helmfile": _ToolSteps(
         _HELM_EXPORT,
-        "remove `version`, `values`, `secrets` and every `set`, keep `name` and `namespace`, and add",
+        "remove `version`, `values`, `secrets` and every `set`, keep `name` and `namespace`, and add these lines",
         "chart: ./{archive}\nreuseValues: false\n",
         "values",
     ),
@@ -97,17 +97,17 @@ _STEPS: dict[Tool, _ToolSteps] = {
 
 
 def format_instructions(plan: AdoptionPlan, values_file: Path) -> str:
-    """Return what the user needs to know after the files are written, ending with the next steps."""
+    """Return the report that `init --from` prints: kept defaults, omitted values, errors and next steps."""
     defaults = [
         f"{format_path(path)}: {truncate_text(json.dumps(value), 60)}" for path, value in plan.kept_defaults.items()
     ]
     sections = {
         f"Added to {values_file} to keep the defaults of chart {plan.chart_version}": defaults,
         "Set at install time, so keep passing these values. Pods that use them may restart once": [
-            *map(_describe_value, plan.install_time)
+            *map(_describe_withheld_value, plan.install_time)
         ],
         f"Not carried over. Add these values to {values_file} before you build; put secrets in Kubernetes Secrets": [
-            *map(_describe_value, plan.missing)
+            *map(_describe_withheld_value, plan.missing)
         ],
         "Differences from the running chart": plan.notes,
         "The chart will not build until you resolve these errors (`chartgen check` has the details)": [
@@ -115,11 +115,11 @@ def format_instructions(plan: AdoptionPlan, values_file: Path) -> str:
         ],
     }
     paragraphs = [f"{title}:\n{_indent_lines(lines)}" for title, lines in sections.items() if lines]
-    steps = (f"{number}. {step}" for number, step in enumerate(_list_steps(plan, values_file), 1))
+    steps = (f"{number}. {step}" for number, step in enumerate(_iter_next_steps(plan, values_file), 1))
     return "\n".join([*paragraphs, "Next steps:\n", *steps])
 
 
-def _describe_value(value: Unknown) -> str:
+def _describe_withheld_value(value: Unknown) -> str:
     return f"{format_path(value.path) or 'any key'} ({value.span.source}:{value.span.line}): {value.reason}"
 
 
@@ -127,9 +127,10 @@ def _indent_lines(lines: Sequence[str], margin: int = 2) -> str:
     return indent("".join(f"{line}\n" for line in lines), " " * margin)
 
 
-def _list_steps(plan: AdoptionPlan, values_file: Path) -> Iterator[str]:
+def _iter_next_steps(plan: AdoptionPlan, values_file: Path) -> Iterator[str]:
+    """Yield the steps to build, preview, push and deploy the compiled chart."""
     directory = values_file.parent
-    steps, fields = _STEPS[plan.deployment.tool], _list_fields(plan, directory)
+    steps, fields = _STEPS[plan.deployment.tool], _build_template_fields(plan, directory)
     target = "--release {release} --namespace {namespace}".format_map(fields)
     late = "".join(f" --late {key}" for key in plan.late_keys)
     commands = [
@@ -151,8 +152,11 @@ def _list_steps(plan: AdoptionPlan, values_file: Path) -> Iterator[str]:
     yield f"In {span.source}:{span.line}, {instruction}:\n{indent(edit, ' ' * 5)}"
 
 
-def _list_fields(plan: AdoptionPlan, directory: Path) -> dict[str, str]:
-    """Return the names and paths for a tool's texts. Commands run in `directory`; edits are in the declaring file."""
+def _build_template_fields(plan: AdoptionPlan, directory: Path) -> dict[str, str]:
+    """Return the release name, namespace and paths to substitute into `_ToolSteps`.
+
+    Commands run in `directory`. Paths in edits are relative to the file that declares the deployment.
+    """
     declaring_directory = Path(plan.deployment.span.source).parent
     unpacked = directory / "charts" / CHART_NAME / _FIRST_VERSION
     return {

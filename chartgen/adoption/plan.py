@@ -20,7 +20,7 @@ from chartgen.values.inputs import LoadedValues
 
 
 class AdoptionPlan(NamedTuple):
-    """The inputs of a compiled chart that stands in for a deployment."""
+    """The inputs of a compiled chart that replaces a deployment of the official chart."""
 
     deployment: Deployment
     consul: str
@@ -42,40 +42,43 @@ class AdoptionPlan(NamedTuple):
 
 def plan_adoption(deployment: Deployment) -> AdoptionPlan:
     """Plan the conversion. Raise `Rejected` if the values are invalid YAML or the Consul version is not supported."""
-    _reject_unreadable(deployment)
+    _reject_unreadable_values(deployment)
     user: Mapping[str, Any] = merge_known(deployment.layers)
-    withheld = [*unknown_values.collect_unknown(deployment.layers), *_find_secrets(deployment, user)]
-    user = _remove_withheld(user, withheld)
+    withheld = [*unknown_values.collect_unknown(deployment.layers), *_find_secret_values(deployment, user)]
+    user = _remove_withheld_values(user, withheld)
     pin = versions.find_running_chart(deployment)
     consul = versions.choose_consul_version(deployment, pin, user)
     with consul_versions.use_consul_version(consul):
         kept, notes = versions.compare_defaults(user, pin, [value.path for value in withheld])
         user = versions.apply_kept_defaults(user, kept)
         keys = {value: key for value in withheld if (key := _find_install_time_key(value.path))}
-        late_keys, errors = _check_build(user, sorted(set(keys.values())))
+        late_keys, errors = _try_build(user, sorted(set(keys.values())))
     install_time = [value for value in withheld if keys.get(value) in late_keys]
     missing = [value for value in withheld if value not in install_time]
     name = pin.name if pin else None
     return AdoptionPlan(deployment, consul, name, user, kept, install_time, late_keys, missing, notes, errors)
 
 
-def _reject_unreadable(deployment: Deployment) -> None:
-    """Raise `Rejected` for the errors that hide values, such as invalid YAML or an assignment that Helm rejects."""
+def _reject_unreadable_values(deployment: Deployment) -> None:
+    """Raise `Rejected` if a deployment has invalid YAML or an assignment that Helm rejects."""
     codes = {"bad-set-syntax", *(finding.code for layer in deployment.layers for finding in layer.findings)}
     findings = check_deployment(deployment, Options()).findings
     if errors := [finding for finding in findings if finding.code in codes and finding.severity == "error"]:
         raise Rejected(errors)
 
 
-def _find_secrets(deployment: Deployment, user: Mapping[str, Any]) -> Iterator[Unknown]:
-    """Yield the values that look like secrets, and those that the deployment tool marks as sensitive."""
+def _find_secret_values(deployment: Deployment, user: Mapping[str, Any]) -> Iterator[Unknown]:
+    """Yield each value that looks like a secret or is marked as sensitive by the deployment tool."""
     sources = [layer.source for layer in deployment.layers]
     for path, value in tree.collect_leaves(user).items():
         if any(find_secrets(value, path)) or any(_is_sensitive(layer, path, value) for layer in deployment.layers):
-            yield Unknown(path, next(iter(values.find_key_spans(path, sources)), deployment.span), "it is a secret")
+            yield Unknown(
+                path, next(iter(values.find_key_spans(path, sources)), deployment.span), "the value is a secret"
+            )
 
 
 def _is_sensitive(layer: Layer, path: KeyPath, value: Any) -> bool:
+    """Return whether a layer sets the value at `path` from a string that is marked as sensitive."""
     if not layer.secrets or not tree.has_path(layer.source.data, path):
         return False
     texts = [helm_scalar.format_go_value(item) for _, item in tree.walk(value)]
@@ -83,7 +86,7 @@ def _is_sensitive(layer: Layer, path: KeyPath, value: Any) -> bool:
     return bool(layer.source.edits) or any(secret in text for secret in layer.secrets for text in texts)
 
 
-def _remove_withheld(user: Any, withheld: Sequence[Unknown]) -> Any:
+def _remove_withheld_values(user: Any, withheld: Sequence[Unknown]) -> Any:
     """Remove secrets, the values that unknown values override, and the sections that become empty."""
     for path, _, _ in withheld:
         if path and not (isinstance(tree.get_value(user, path), Mapping) and tree.get_value(user, path)):
@@ -99,11 +102,11 @@ def _find_install_time_key(path: KeyPath) -> str | None:
     return format_path(key) if key in list_value_paths() and can_be_install_time(format_path(key)) else None
 
 
-def _check_build(user: Mapping[str, Any], late_keys: Sequence[str]) -> tuple[Sequence[str], Sequence[Finding]]:
+def _try_build(user: Mapping[str, Any], late_keys: Sequence[str]) -> tuple[Sequence[str], Sequence[Finding]]:
     """Return the `late` keys that the build accepts with these values, and the build's errors."""
     checked = pipeline.check(LoadedValues((source.read_mapping(user),)), Options(late=tuple(late_keys)))
     errors = [finding for finding in flatten_findings(checked.findings) if finding.severity == "error"]
     rejected = {format_path(error.path) for error in errors if error.code == "install-value-decides"}
     if rejected.isdisjoint(late_keys):
         return late_keys, errors
-    return _check_build(user, [key for key in late_keys if key not in rejected])
+    return _try_build(user, [key for key in late_keys if key not in rejected])

@@ -22,14 +22,14 @@ _FIND_VERSION = "pass --chart-version with the version in the CHART column of `h
 
 
 class DefaultChanges(NamedTuple):
-    """The old defaults that the values must state to keep them, and a sentence for each default that will change."""
+    """The old defaults to add to the values file, and a sentence for each default that will change."""
 
     kept: Mapping[KeyPath, Any]
     notes: tuple[str, ...]
 
 
 def find_running_chart(deployment: Deployment) -> ChartPin | None:
-    """Return the chart version that runs, or None. A range does not say which of its versions is installed."""
+    """Return the deployed chart version, or None if the deployment pins no exact version."""
     pin = resolve_pin(deployment.chart_version) if deployment.chart_version else None
     return pin if pin is not None and pin.resolution in ("exact", "unrecorded") else None
 
@@ -59,10 +59,10 @@ def _describe_upgrade_path(pin: ChartPin) -> str:
 
 
 def compare_defaults(user: Mapping[str, Any], pin: ChartPin | None, unknown: Collection[KeyPath]) -> DefaultChanges:
-    """Compare the defaults of the running chart with those of the current Consul version."""
+    """Return the running chart's defaults to keep, and notes on the defaults that will change."""
     if pin is None:
         keys = "".join(f", and so may {note.found}" for note in changed_defaults.summarize_unset_defaults(user))
-        return DefaultChanges({}, (f"The default images may differ{keys}. To keep them, {_FIND_VERSION}.",))
+        return DefaultChanges({}, (f"The default images may differ{keys}. To keep the old defaults, {_FIND_VERSION}.",))
     kept, notes = dict[KeyPath, Any](), [*_describe_ignored_keys(user, pin)]
     for finding in changed_defaults.report_default_changes([source.read_mapping(user)], user, pin.version):
         if any(path and paths_overlap(path, finding.path) for path in unknown):
@@ -71,7 +71,7 @@ def compare_defaults(user: Mapping[str, Any], pin: ChartPin | None, unknown: Col
             kept |= {edit.path: edit.value for edit in finding.hint.alternatives[0]}
         else:
             notes.append(f"{finding.message[0].upper()}{finding.message[1:]}; {finding.hint}.")
-    images = _compare_images(user, pin, unknown)
+    images = _compare_default_images(user, pin, unknown)
     return DefaultChanges({**images.kept, **kept}, (*images.notes, *notes))
 
 
@@ -82,7 +82,8 @@ def apply_kept_defaults(user: Mapping[str, Any], kept: Mapping[KeyPath, Any]) ->
     return user
 
 
-def _compare_images(user: Mapping[str, Any], pin: ChartPin, unknown: Collection[KeyPath]) -> DefaultChanges:
+def _compare_default_images(user: Mapping[str, Any], pin: ChartPin, unknown: Collection[KeyPath]) -> DefaultChanges:
+    """Return the running chart's default images to keep, and notes on the images that cannot be kept."""
     consul = consul_versions.get_current_version().name
     if pin.consul != consul:
         return DefaultChanges(
@@ -91,26 +92,29 @@ def _compare_images(user: Mapping[str, Any], pin: ChartPin, unknown: Collection[
     paths = [path for path in _IMAGE_PATHS if not tree.get_value(user, path) and path not in unknown]
     if paths and pin.resolution != "exact":
         keys = ", ".join(map(format_path, paths))
-        return DefaultChanges({}, (f"The default images of chart {pin.name} are unknown. To keep them, set {keys}.",))
-    kept, notes, errors = dict[KeyPath, Any](), list[str](), _list_errors(user)
+        return DefaultChanges(
+            {}, (f"The default images of chart {pin.name} are unknown. To keep the running images, set {keys}.",)
+        )
+    kept, notes, errors = dict[KeyPath, Any](), list[str](), _collect_error_codes(user)
     for path in paths:
         old, new = chart_versions.get_default(path, pin.version), tree.get_value(schema.load_defaults(), path)
         if old is None or old == new:
             continue
-        if added := _list_errors(tree.replace_value(user, path, old)) - errors:
+        if added := _collect_error_codes(tree.replace_value(user, path, old)) - errors:
             reason = f"the compiled chart rejects the old image ({', '.join(sorted(added))})"
-            notes.append(f"{format_path(path)} will change from {old} to {new}, which restarts pods: {reason}.")
+            notes.append(f"{format_path(path)} will change from {old} to {new} because {reason}. Pods will restart.")
         else:
             kept[path] = old
     return DefaultChanges(kept, tuple(notes))
 
 
-def _list_errors(user: Mapping[str, Any]) -> set[str]:
+def _collect_error_codes(user: Mapping[str, Any]) -> set[str]:
     findings = pipeline.check(LoadedValues((source.read_mapping(user),)), Options()).findings
     return {finding.code for finding in flatten_findings(findings) if finding.severity == "error"}
 
 
 def _describe_ignored_keys(user: Mapping[str, Any], pin: ChartPin) -> Iterator[str]:
+    """Yield a sentence for each key that the running chart ignores but the compiled chart will read."""
     for key in dict.fromkeys(map(changed_defaults.get_chart_key, tree.collect_leaves(user))):
         is_recorded = chart_versions.list_versions_with_key(key) or chart_versions.is_chartgen_only(key)
         if key in schema.index_defaults() and is_recorded and not pin.reads(key):

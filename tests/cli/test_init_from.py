@@ -105,7 +105,7 @@ def test_secrets_are_not_copied_from_values_or_comments(tmp_path):
     result = convert(tmp_path, {"helmfile.yaml": format_helmfile("values: [a.yaml]"), "a.yaml": values})
     assert read_values(tmp_path / "values.yaml") == {"server": {"replicas": 3}}
     assert secret not in result.stdout + (tmp_path / "values.yaml").read_text()
-    assert "API_TOKEN (a.yaml:5): it is a secret" in result.stdout
+    assert "API_TOKEN (a.yaml:5): the value is a secret" in result.stdout
 
 
 def test_defaults_of_the_pinned_chart_are_kept_or_listed(tmp_path):
