@@ -69,7 +69,7 @@ def summarize_unset_defaults(user: Mapping[str, Any]) -> Iterator[Finding]:
     if changed:
         message = "these values rely on defaults that depend on the chart version"
         hint = "pass --from CHART_VERSION to see which defaults your upgrade changes"
-        yield Finding("default-changed", message, "note", found=_format_changes(changed), hint=hint)
+        yield Finding("default-changed", message, "note", found=_format_changed_defaults(changed), hint=hint)
 
 
 def summarize_kept_defaults(kept: Mapping[KeyPath, str], since: str | None) -> Iterator[Finding]:
@@ -80,10 +80,11 @@ def summarize_kept_defaults(kept: Mapping[KeyPath, str], since: str | None) -> I
     if kept:
         message = "kept values whose default depends on the chart version"
         hint = "" if since else "pass --from CHART_VERSION to remove the values that your chart version does not need"
-        yield Finding("default-changed", message, "note", found=_format_changes(kept), hint=hint)
+        yield Finding("default-changed", message, "note", found=_format_changed_defaults(kept), hint=hint)
 
 
-def _format_changes(changed: Mapping[KeyPath, str]) -> str:
+def _format_changed_defaults(changed: Mapping[KeyPath, str]) -> str:
+    """List the keys, each with the last chart version that has a different default, newest first."""
     newest_first = sorted(changed, key=lambda path: consul_versions.parse_version_number(changed[path]), reverse=True)
     listed = ", ".join(f"{format_path(path)} (differs up to {changed[path]})" for path in newest_first[:_MAX_LISTED])
     return listed + (f" and {len(changed) - _MAX_LISTED} more" if len(changed) > _MAX_LISTED else "")
@@ -98,7 +99,7 @@ def list_non_image_keys() -> list[KeyPath]:
 def _suggest_old_default(
     key: KeyPath, old: Mapping[str, Any], new: Mapping[str, Any], sources: Sequence[Source], errors: set[str]
 ) -> Hint:
-    """Return a hint on how to keep a key's old default, or on why the current chart rejects it."""
+    """Return a hint that says how to keep a key's old default, or that the current chart rejects that default."""
     change = tree.get_value(tree.diff_from_defaults(old, new), key)
     if added := _collect_error_codes([*sources, source.read_mapping(tree.replace_value({}, key, change))]) - errors:
         return Hint(f"the current chart rejects the old default with these values ({', '.join(sorted(added))})")

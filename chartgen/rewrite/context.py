@@ -48,7 +48,7 @@ class EditContext:
     ) -> None:
         self._since, self._deployments = since, deployments
         self._others, self._finder, self._values_files = others, TargetFinder(build_file), ValuesFiles(DiskFiles())
-        self._neighbors = _read_neighbors(paths)
+        self._neighbors = _read_neighboring_values(paths)
 
     def find_chart_version(self, file: str) -> str | None:
         """Return the oldest chart version that a file is deployed with, or None if that is unknown."""
@@ -68,8 +68,8 @@ class EditContext:
             if _is_same_file(layer.source.name, file)
         ]
 
-    def _list_lower_paths(self, file: str) -> list[KeyPath]:
-        """Return the paths that deployments set below a file. The path `()` stands for an unknown source."""
+    def _list_lower_layer_paths(self, file: str) -> list[KeyPath]:
+        """Return the key paths that layers below `file` override. The path `()` means that a layer is unknown."""
         layers = [layer for deployment, index in self._find_layers(file) for layer in deployment.layers[:index]]
         return [
             *(path for layer in layers for path in tidy.find_changed_defaults(layer.source.data)),
@@ -88,7 +88,7 @@ class EditContext:
             return [*tidy.find_changed_defaults(merge_sources(others))]
         own_paths = self._changed_defaults.get(os.path.realpath(file), ())
         in_neighbors = [path for path, count in self._override_counts.items() if count > (path in own_paths)]
-        return [*in_neighbors, *self._list_lower_paths(file)]
+        return [*in_neighbors, *self._list_lower_layer_paths(file)]
 
     def list_releases(self, file: str) -> list[ReleaseContext]:
         """Return the Helm releases that use a file.
@@ -96,7 +96,7 @@ class EditContext:
         If the user passed other values files, they form one release. Otherwise each chart of `chartgen.yaml` that uses
         the file is a release. Failing that, return one release whose layers are unknown.
         """
-        options, since = self._get_options(file), self.find_chart_version(file)
+        options, since = self._build_options(file), self.find_chart_version(file)
         if (others := self.read_others(file)) is not None:
             return [ReleaseContext(others, since=since, options=options)]
         releases = [
@@ -118,11 +118,11 @@ class EditContext:
 
     def use_consul(self, text: str, file: str) -> AbstractContextManager[None]:
         """Activate the Consul version that `chartgen.yaml` or the previous chart version specifies for a file."""
-        target = self._get_options(file).resolve_target([source.read_text(text, file)])
+        target = self._build_options(file).resolve_target([source.read_text(text, file)])
         is_configured = target.get_origin("consul") in (TargetOrigin.BUILD_FILE, TargetOrigin.PREVIOUS_VERSION)
         return consul_versions.use_consul_version(target.consul) if is_configured else nullcontext()
 
-    def _get_options(self, file: str) -> Options:
+    def _build_options(self, file: str) -> Options:
         files = [*(other for other in self._others if not _is_same_file(other, file)), file]
         return Options(candidates=tuple(self._finder.inspect_files(files)))
 
@@ -142,7 +142,7 @@ def _is_same_file(left: str, right: str) -> bool:
     return os.path.realpath(left) == os.path.realpath(right)
 
 
-def _read_neighbors(paths: Sequence[str]) -> dict[str, list[Source]]:
+def _read_neighboring_values(paths: Sequence[str]) -> dict[str, list[Source]]:
     """Load the Consul values in the files at `paths` and in their siblings, by real path."""
     files = [Path(path) for path in paths if path != "-"]
     neighbors = {}

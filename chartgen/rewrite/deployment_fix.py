@@ -21,7 +21,7 @@ from chartgen.values import merging, tree
 
 
 class ManualEditError(Exception):
-    """A fix cannot be applied with certainty. The argument says why."""
+    """Raised with the reason when a fix cannot be applied automatically."""
 
 
 class SkippedFix(NamedTuple):
@@ -78,7 +78,7 @@ class DeploymentFixer:
         """Yield each fixable finding with the index of its deployment, deeper keys first."""
         for index, deployment in enumerate(snapshot.discovery.deployments):
             if not deployment.files.isdisjoint(self._files):
-                fixable = [(finding, finding.fix) for finding in self._check(deployment) if finding.fix]
+                fixable = [(finding, finding.fix) for finding in self._check_with_cache(deployment) if finding.fix]
                 yield from ((index, *entry) for entry in sorted(fixable, key=lambda entry: -len(entry[1].path)))
 
     def apply_fix(self, snapshot: Snapshot, index: int, fix: Fix) -> Snapshot:
@@ -89,21 +89,24 @@ class DeploymentFixer:
         deployments = snapshot.discovery.deployments
         if _compute_fixed_values(deployments[index].layers, fix) is None:
             return snapshot
-        spans = _collect_spans(deployments[index], fix)
+        spans = _collect_edited_spans(deployments[index], fix)
         edited = snapshot
         for position, deployment in enumerate(deployments):
-            if position == index or (spans & _collect_spans(deployment, fix) and self._has_fix(deployment, fix)):
+            if position == index or (spans & _collect_edited_spans(deployment, fix) and self._has_fix(deployment, fix)):
                 edited = self._edit_layers(edited, position, fix)
         for old, new in zip(deployments, edited.discovery.deployments, strict=True):
             is_changed = not tree.is_identical(mark_unknown(old.layers), mark_unknown(new.layers))
             if old is deployments[index] and not _has_fixed_values(old.layers, new.layers, fix):
-                raise ManualEditError("the edit would not give the intended values")
+                raise ManualEditError("the edit would not produce the intended values")
             if is_changed and not (self._has_fix(old, fix) and _has_fixed_values(old.layers, new.layers, fix)):
                 raise ManualEditError(f"the edit would also change {old.name} ({old.span.source})")
         return edited
 
     def find_risk(self, running: Snapshot, edited: Snapshot, assessed: Snapshot | None = None) -> str:
-        """Return why going from `running` to `edited` is unsafe, or "". Deployments as in `assessed` are known safe."""
+        """Return why the change from `running` to `edited` is unsafe, or "" if it is safe.
+
+        Skip each deployment whose values are the same as in `assessed`, a snapshot that is known to be safe.
+        """
         states = (snapshot.discovery.deployments for snapshot in (running, edited, assessed or running))
         risks = (
             deployment_values.find_deployment_risk(old, new, self._options)
@@ -113,10 +116,10 @@ class DeploymentFixer:
         return next(filter(None, risks), "")
 
     def _has_fix(self, deployment: Deployment, fix: Fix) -> bool:
-        return any(finding.fix == fix for finding in self._check(deployment))
+        return any(finding.fix == fix for finding in self._check_with_cache(deployment))
 
-    def _check(self, deployment: Deployment) -> tuple[Finding, ...]:
-        """Return a deployment's findings, without the fixes that remove what its chart version needs."""
+    def _check_with_cache(self, deployment: Deployment) -> tuple[Finding, ...]:
+        """Return a deployment's findings, without fixes that would remove a key needed by the pinned chart."""
         # a list, because deployments are not hashable
         if (known := next((findings for other, findings in self._findings if other == deployment), None)) is not None:
             return known
@@ -143,12 +146,13 @@ class DeploymentFixer:
         return snapshot
 
     def _edit_layer(self, snapshot: Snapshot, index: int, layer: Layer, fix: Fix) -> Snapshot:
+        """Return a snapshot with a fix applied to one layer. Raise `ManualEditError` if the edit is unreliable."""
         span = span_edits.find_edited_span(layer.source, fix)
         text = snapshot.repository.read_text(span.source) if span else None
         if span is None or text is None:
             raise ManualEditError("the value is computed")
         if span.source not in self._files:
-            raise ManualEditError(f"it is written in {span.source}, which you did not pass")
+            raise ManualEditError(f"the value is written in {span.source}, which you did not pass")
         if reason := self._read_only.get(span.source) or shared_text.explain_other_use(
             snapshot.repository, layer.source, fix, span
         ):
@@ -159,11 +163,11 @@ class DeploymentFixer:
         expected = _compute_fixed_values([layer], fix)
         for new_text in span_edits.propose_edits(text, layer.source, fix, span):
             edited = snapshot.overlay({span.source: new_text})
-            if new_text != text and _describe_structure(edited) == _describe_structure(snapshot):
+            if new_text != text and _list_deployment_identities(edited) == _list_deployment_identities(snapshot):
                 new_layers = edited.discovery.deployments[index].layers
                 if any(tree.is_identical(mark_unknown([new_layer]), expected) for new_layer in new_layers):
                     return edited
-        raise ManualEditError("the text cannot be edited with certainty")
+        raise ManualEditError("the value cannot be edited reliably")
 
 
 def _has_key(layer: Layer, path: KeyPath) -> bool:
@@ -171,7 +175,7 @@ def _has_key(layer: Layer, path: KeyPath) -> bool:
     return tree.has_path(data, path) or tree.get_value(data, path) is not None
 
 
-def _collect_spans(deployment: Deployment, fix: Fix) -> set[Span]:
+def _collect_edited_spans(deployment: Deployment, fix: Fix) -> set[Span]:
     return {span for layer in deployment.layers if (span := span_edits.find_edited_span(layer.source, fix))}
 
 
@@ -186,8 +190,8 @@ def _has_fixed_values(old: Sequence[Layer], new: Sequence[Layer], fix: Fix) -> b
     return tree.is_identical(mark_unknown(new), _compute_fixed_values(old, fix))
 
 
-def _describe_structure(snapshot: Snapshot) -> list[tuple[object, ...]]:
-    """Return what no fix may change about the deployments."""
+def _list_deployment_identities(snapshot: Snapshot) -> list[tuple[object, ...]]:
+    """Return each deployment's name, chart version, release, namespace and files, which no fix may change."""
     return [
         (deployment.name, deployment.chart_version, deployment.release, deployment.namespace, deployment.files)
         for deployment in snapshot.discovery.deployments

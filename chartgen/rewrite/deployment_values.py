@@ -42,14 +42,14 @@ def mark_unknown(layers: Sequence[Layer]) -> Any:
 
 
 def find_pinned_version(deployments: Sequence[Deployment], options: Options) -> str | None:
-    """Return the oldest chart version that deployments run, or None unless each of them pins an exact version."""
+    """Return the oldest pinned chart version, or None if any deployment lacks an exact version."""
     pins = [options.chart_version or deployment.chart_version or "" for deployment in deployments]
     versions = [version for pin in pins if (version := chart_versions.find_version(pin))]
     return min(versions, key=consul_versions.parse_version_number) if pins and len(versions) == len(pins) else None
 
 
 def describe_release(deployment: Deployment, options: Options) -> ReleaseContext:
-    """Return the running release of a deployment, without its layers."""
+    """Return a deployment's chart version, release name and namespace as a `ReleaseContext` without layers."""
     since = find_pinned_version([deployment], options)
     consul = resolve_pin(since).consul if since else None
     target = TargetCandidate(TargetOrigin.DEPLOYMENT, deployment.name, consul, deployment.release, deployment.namespace)
@@ -63,5 +63,5 @@ def find_deployment_risk(old: Deployment, new: Deployment, options: Options) -> 
         # an install-time value cannot change which objects and fields the chart has
         if any(paths_overlap(path, other) for other in changed) or not can_be_install_time(format_path(path)):
             subject = format_path(path) or f"the source at {span}"
-            return f"its effect cannot be determined because {subject} is unknown"
+            return f"the effect of the change cannot be determined because {subject} is unknown"
     return safety.find_upgrade_risk(merge_known(old.layers), merge_known(new.layers), describe_release(old, options))

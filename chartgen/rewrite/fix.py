@@ -70,13 +70,16 @@ def fix_text(
     )
 
     @cache
-    def check(draft: str) -> tuple[Finding, ...]:
+    def check_draft(draft: str) -> tuple[Finding, ...]:
         return check_text(draft, name, base_sources)
 
-    def list_fixable(draft: str) -> list[Finding]:
-        is_truncated = any(finding.code == "too-many-findings" for finding in check(draft))
+    def list_fixable_findings(draft: str) -> list[Finding]:
+        """Return the findings in `draft` that have a fix and are selected by `codes`."""
+        is_truncated = any(finding.code == "too-many-findings" for finding in check_draft(draft))
         candidates = [
-            *flatten_findings(_validate_without_limit(draft, name, base_sources) if is_truncated else check(draft))
+            *flatten_findings(
+                _validate_without_limit(draft, name, base_sources) if is_truncated else check_draft(draft)
+            )
         ]
         if since is not None:
             sources = [*base_sources, source.read_text(draft, name)]
@@ -93,17 +96,18 @@ def fix_text(
         ]
 
     def apply_passes(skipped: Collection[Fix]) -> tuple[str, list[Finding]]:
+        """Apply all fixes except `skipped` until the text is stable; return the text and the fixed findings."""
         draft, resolved = text, []
         for _ in range(MAX_PASSES):
-            fixable = [finding for finding in list_fixable(draft) if finding.fix not in skipped]
+            fixable = [finding for finding in list_fixable_findings(draft) if finding.fix not in skipped]
             previous, draft = draft, apply_fixes(draft, list_fixes(fixable))
             if draft == previous:
                 break
-            remaining = {(finding.code, finding.path) for finding in flatten_findings(check(draft))}
+            remaining = {(finding.code, finding.path) for finding in flatten_findings(check_draft(draft))}
             resolved += [finding for finding in fixable if (finding.code, finding.path) not in remaining]
         return draft, resolved
 
-    initial = list_fixable(text)
+    initial = list_fixable_findings(text)
     # the running chart reads the old key, so its conversion activates nothing
     conversions = list_fixes(
         finding
@@ -116,14 +120,14 @@ def fix_text(
         lambda skipped: find_risk(running, apply_passes(skipped)[0], releases),
     )
     new_text, resolved = apply_passes([fix for fix, _ in risks])
-    remaining = [finding for finding in check(new_text) if not base_sources or _is_in_file(finding, name)]
+    remaining = [finding for finding in check_draft(new_text) if not base_sources or _is_in_file(finding, name)]
     spans = source.read_text(new_text, name).spans if risks else {}
     unsafe = (report_unsafe_fix(fix, risk, spans.get(fix.path, Span(name, 0, 0))) for fix, risk in risks)
     return new_text, resolved, (*remaining, *unsafe)
 
 
 def list_fixes(candidates: Iterable[Finding]) -> list[Fix]:
-    """Return the fixes of findings and their parts."""
+    """Return the fixes of the findings, including nested findings."""
     return [finding.fix for finding in flatten_findings(candidates) if finding.fix is not None]
 
 

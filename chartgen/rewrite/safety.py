@@ -21,11 +21,11 @@ from chartgen.values.source import Source
 
 UserValues: TypeAlias = Mapping[str, Any]
 
-_UNDETERMINED = "its effect cannot be determined because the values have an error"
+_UNDETERMINED = "the effect of the change cannot be determined because the values have an error"
 
 
 class ReleaseContext(NamedTuple):
-    """What is known about a release that a values file is deployed with.
+    """The other values and the chart version of a Helm release that uses a values file.
 
     `below` and `above` are the layers around the file, and `neighbors` are files that may be layered below it. `since`
     is the version of the official chart, or None if it may be any version.
@@ -97,11 +97,11 @@ def find_changed_paths(old: UserValues, new: UserValues) -> list[KeyPath]:
     return deleted + [
         path
         for path, value in new_leaves.items()
-        if path and not (path in old_leaves and _is_equivalent(old_leaves[path], value))
+        if path and not (path in old_leaves and _is_equivalent_value(old_leaves[path], value))
     ]
 
 
-def _is_equivalent(old: Any, new: Any) -> bool:
+def _is_equivalent_value(old: Any, new: Any) -> bool:
     """Return whether two values render the same and have the same truthiness, such as `"3"` and `3`."""
     if isinstance(old, (str, int)) and isinstance(new, (str, int)):
         return helm_scalar.format_go_value(old) == helm_scalar.format_go_value(new) and bool(old) == bool(new)
@@ -114,7 +114,7 @@ def _iter_inherited_values(paths: Sequence[KeyPath], release: ReleaseContext) ->
     The values come from a neighboring values file or from the defaults of an older chart version.
     """
     alternatives = [
-        (f"if it is merged over {neighbor.name}", {path: tree.get_value(neighbor.data, path) for path in paths})
+        (f"if this file is merged over {neighbor.name}", {path: tree.get_value(neighbor.data, path) for path in paths})
         for neighbor in release.neighbors
     ]
     # images are excluded because every chart version has its own
@@ -134,7 +134,7 @@ def _iter_inherited_values(paths: Sequence[KeyPath], release: ReleaseContext) ->
 
 
 def _assess_upgrade(old: UserValues, new: UserValues, changed: Collection[KeyPath], options: Options) -> str:
-    """Return why the upgrade is unsafe, or "". Raise `Rejected` if a side cannot be compiled."""
+    """Return why the upgrade is unsafe, or "". Raise `Rejected` if the old or new values do not compile."""
     try:
         old_state = _compile_state(old, options)
     except Rejected as rejected:

@@ -38,17 +38,17 @@ def find_read_only_files(snapshot: Snapshot) -> dict[str, str]:
 
 
 def explain_other_use(repository: Repository, source: Source, fix: Fix, span: Span) -> str:
-    """Return why something else may depend on the text at a span, or "" if only this source does."""
+    """Return why editing the text at `span` may affect something other than `source`, or "" if it cannot."""
     if span.source.endswith(TERRAFORM_SUFFIXES):
         return _explain_terraform_use(repository, fix, span)
     if is_whole_file(source):
         return ""
     key = source.spans.get(fix.path, span)
     if span.source != key.source or abs(span.line - key.line) > _MAX_ASSIGNMENT_LINES:
-        return "it is a template input, which may be used elsewhere"
-    parents = _list_parent_lines(_read_lines(repository, span.source)[: span.line])
+        return "the value is a template input, which may be used elsewhere"
+    parents = _iter_enclosing_lines(_read_lines(repository, span.source)[: span.line])
     if any(re.search(r"(?:^|[:-] +)&\S+", line) for line in parents):
-        return "it is inside a YAML anchor, which may be used elsewhere"
+        return "the value is inside a YAML anchor, which may be used elsewhere"
     return ""
 
 
@@ -56,7 +56,7 @@ def _read_lines(repository: Repository, name: str) -> list[str]:
     return (repository.read_text(name) or "").split("\n")
 
 
-def _list_parent_lines(lines: Sequence[str]) -> Iterator[str]:
+def _iter_enclosing_lines(lines: Sequence[str]) -> Iterator[str]:
     """Yield the last line, and the lines that it is indented under."""
     limit = len(lines[-1]) + 1
     for line in reversed(lines):
@@ -66,27 +66,33 @@ def _list_parent_lines(lines: Sequence[str]) -> Iterator[str]:
 
 
 def _explain_terraform_use(repository: Repository, fix: Fix, span: Span) -> str:
-    """Follow the text through variables and locals, each of which must have exactly one reference."""
+    """Return why other Terraform code may depend on the text at `span`, or "" if none does.
+
+    Follow the value through variables and locals, each of which must have exactly one reference.
+    """
     name, number = span.source, span.line
     for _ in range(_MAX_REFERENCES):
-        if (definition := _find_definition(repository, name, number)) is None:
+        if (definition := _find_enclosing_definition(repository, name, number)) is None:
             return ""
         directory, reference = definition
         # a reference to another attribute of the same object, such as `var.consul.version`, does not read the text
-        words = re.findall(r"[\w-]+", " ".join(_list_parent_lines(_read_lines(repository, name)[:number])))
+        words = re.findall(r"[\w-]+", " ".join(_iter_enclosing_lines(_read_lines(repository, name)[:number])))
         attribute = rf"\.(?:{'|'.join(words)})(?![\w-])"
         uses = _search_module(repository, directory, rf"(?<![\w.]){re.escape(reference)}(?:{attribute}|(?![\w.-]))")
         if len(uses) != 1:
-            return f"it is part of {reference}, which may be used elsewhere"
+            return f"the value is part of {reference}, which may be used elsewhere"
         declaration = rf"(?<![\w-]){re.escape(str(fix.path[-1]))}\s*=\s*{_TYPE}"
         if fix.action != "replace" and _search_module(repository, directory, declaration):
             return "a variable's type declares the key"
         name, number = uses[0]
-    return "it passes through too many variables"
+    return "the value passes through too many variables"
 
 
-def _find_definition(repository: Repository, name: str, number: int) -> tuple[str, str] | None:
-    """Return the module directory and the reference, such as `var.replicas`, of what a line helps to define."""
+def _find_enclosing_definition(repository: Repository, name: str, number: int) -> tuple[str, str] | None:
+    """Return the module directory and name, such as `var.replicas`, of the definition that contains a line.
+
+    Return None for a line in a resource or data source.
+    """
     lines, directory = _read_lines(repository, name), get_directory(name)
     start = next((index for index in reversed(range(number)) if _BLOCK_HEADER.match(lines[index])), 0)
     header = _BLOCK_HEADER.match(lines[start])

@@ -31,34 +31,35 @@ def find_edited_span(source: Source, fix: Fix) -> Span | None:
 
 
 def propose_edits(text: str, source: Source, fix: Fix, span: Span) -> Iterator[str]:
-    """Yield new texts for the file of `span`, the most natural first. `text` has LF line endings."""
+    """Yield candidate file contents with `fix` applied, best candidate first. `text` has LF line endings."""
     lines = text.split("\n")
     if is_whole_file(source):
         yield apply_fixes(text, [fix])
     elif source.edits or fix.action in ("rename", "replace"):
-        for line in _propose_lines(lines[span.line - 1], source, fix, span):
+        for line in _propose_line_edits(lines[span.line - 1], source, fix, span):
             yield "\n".join([*lines[: span.line - 1], line, *lines[span.line :]])
     else:
-        yield from _propose_block(lines, source, fix)
+        yield from _propose_block_edit(lines, source, fix)
 
 
-def _propose_lines(line: str, source: Source, fix: Fix, span: Span) -> Iterator[str]:
+def _propose_line_edits(line: str, source: Source, fix: Fix, span: Span) -> Iterator[str]:
+    """Yield candidate versions of a line with its key renamed or moved, or its value replaced."""
     start, end = span.column - 1, span.end_column - 1
     if fix.action == "replace":
-        yield from _replace_value(line, start, end, source, fix)
+        yield from _propose_value_edits(line, start, end, source, fix)
     elif fix.action == "rename":
-        yield from _replace_key(line, start, end, str(fix.path[-1]), str(fix.to))
+        yield from _propose_key_edits(line, start, end, str(fix.path[-1]), str(fix.to))
     elif fix.action == "move":
-        yield from _replace_key(line, 0, len(line), ".".join(map(str, fix.path)), ".".join(map(str, fix.to)))
+        yield from _propose_key_edits(line, 0, len(line), ".".join(map(str, fix.path)), ".".join(map(str, fix.to)))
 
 
-def _replace_key(line: str, start: int, end: int, old: str, new: str) -> Iterator[str]:
+def _propose_key_edits(line: str, start: int, end: int, old: str, new: str) -> Iterator[str]:
     for match in re.compile(rf"(?<![\w-]){re.escape(old)}(?![\w-])").finditer(line, start, end):
         yield line[: match.start()] + new + line[match.end() :]
 
 
-def _replace_value(line: str, start: int, end: int, source: Source, fix: Fix) -> Iterator[str]:
-    """Yield the line with each spelling of the new value, provided that the old value is written out literally."""
+def _propose_value_edits(line: str, start: int, end: int, source: Source, fix: Fix) -> Iterator[str]:
+    """Yield the line with the new value in each quoting style. Yield nothing unless the old value is a literal."""
     if line[start - 1 : start] in _QUOTES and line[start - 1] == line[end : end + 1]:
         start, end = start - 1, end + 1
     quote = line[start] if end - start > 1 and line[start:end].startswith(_QUOTES) else ""
@@ -73,7 +74,7 @@ def _replace_value(line: str, start: int, end: int, source: Source, fix: Fix) ->
         yield line[:start] + spelling + line[end:]
 
 
-def _propose_block(lines: list[str], source: Source, fix: Fix) -> Iterator[str]:
+def _propose_block_edit(lines: list[str], source: Source, fix: Fix) -> Iterator[str]:
     """Yield the text after moving or removing an entry in an indented block of YAML."""
     section = source.spans.get(fix.path[:1])
     if section is None or section.source != source.name:

@@ -71,7 +71,10 @@ def tidy_text(
 def _find_pinned_defaults(
     data: Mapping[str, Any], base: Mapping[str, Any], lower: Mapping[str, Any], since: str | None
 ) -> dict[KeyPath, str]:
-    """Map each value that repeats a version-dependent default to the last chart version with another default."""
+    """Find the values that equal the current default but differ from the default of an older chart.
+
+    Map each key path to the last chart version with a different default.
+    """
     pinned = {}
     for path, value in tree.collect_leaves(data).items():
         is_default = (

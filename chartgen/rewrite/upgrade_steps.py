@@ -39,23 +39,26 @@ def _iter_key_changes(user: Mapping[str, Any], old: str, new: str) -> Iterator[t
             continue
         if old_pin.reads(key) and not keys.is_in_chart(path, new_pin):
             reported.add(path)
-            yield f"{format_path(path)} is no longer read", keys.describe_replacement(key, new_pin)
+            yield f"{format_path(path)} will no longer be read", keys.describe_replacement(key, new_pin)
         elif new_pin.reads(key) and not keys.is_in_chart(path, old_pin):
             reported.add(path)
-            yield f"{format_path(path)} takes effect", f"chart {old} ignores it; review the value before this step"
+            yield (
+                f"{format_path(path)} will take effect",
+                f"chart {old} ignores this key; review the value before this step",
+            )
 
 
 def _iter_default_changes(user: Mapping[str, Any], old: str, new: str) -> Iterator[str]:
-    """Yield a message for each default that the values rely on and that differs between two chart versions."""
+    """Yield a message for each default in use that differs between chart versions `old` and `new`."""
     before, after = (merging.apply_defaults(user, chart_versions.get_default((), version)) for version in (old, new))
     for key in changed_defaults.list_non_image_keys():
         is_shared = chart_versions.has_key(key, old) and chart_versions.has_key(key, new)
         if not is_shared or not chart_versions.is_in_use(key, before):
             continue
         if not tree.is_identical(chart_versions.resolve_value(key, before), chart_versions.resolve_value(key, after)):
-            yield f"the default of {format_path(key)} changes{_describe_change(key, old, new)}"
+            yield f"the default of {format_path(key)} will change{_describe_default_change(key, old, new)}"
 
 
-def _describe_change(key: KeyPath, old: str, new: str) -> str:
+def _describe_default_change(key: KeyPath, old: str, new: str) -> str:
     before, after = (json.dumps(chart_versions.get_default(key, version)) for version in (old, new))
     return f" from {before} to {after}" if max(len(before), len(after)) <= _MAX_VALUE_LENGTH else ""

@@ -10,8 +10,8 @@ def test_each_change_is_listed_at_its_step() -> None:
         for finding in describe_upgrade_steps(user, "0.49.8")
         for step, _, change in [finding.message.partition("): ")]
     }
-    assert steps["controller is no longer read"] == "chart 0.49.8 → 1.1.18"
-    assert steps["server.logLevel takes effect"] == "chart 0.49.8 → 1.1.18"
-    assert steps["the default of server.replicas changes from 3 to 1"] == "chart 0.49.8 → 1.1.18"
-    assert steps["apiGateway is no longer read"] == "chart 1.3.9 → 1.5.9"
-    assert "controller.enabled is no longer read" not in steps
+    assert steps["controller will no longer be read"] == "chart 0.49.8 → 1.1.18"
+    assert steps["server.logLevel will take effect"] == "chart 0.49.8 → 1.1.18"
+    assert steps["the default of server.replicas will change from 3 to 1"] == "chart 0.49.8 → 1.1.18"
+    assert steps["apiGateway will no longer be read"] == "chart 1.3.9 → 1.5.9"
+    assert "controller.enabled will no longer be read" not in steps
