@@ -35,25 +35,27 @@ def check_deployment(deployment: Deployment, options: Options) -> DeploymentResu
     sources += unknown_values.build_null_sources(layers, values.merge_sources(sources))
     read_findings = (*deployment.findings, *(finding for layer in layers for finding in layer.findings))
     checked = pipeline.check(
-        LoadedValues(tuple(sources), read_findings, unknown_paths), _add_target(options, deployment)
+        LoadedValues(tuple(sources), read_findings, unknown_paths), _add_deployment_target(options, deployment)
     )
     findings = [
-        _add_location(finding, deployment) for finding in unknown_values.select_certain_findings(checked, unknown_paths)
+        _add_fallback_location(finding, deployment)
+        for finding in unknown_values.select_certain_findings(checked, unknown_paths)
     ]
     if options.chart_version is None and deployment.chart_version is None:
         findings = [*_adjust_unpinned_findings(findings, is_unknown=deployment.chart_version_span is not None)]
     return DeploymentResult(deployment, _redact_secrets(findings, layers), unknown)
 
 
-def _add_location(finding: Finding, deployment: Deployment) -> Finding:
-    """Locate a finding that has no line of its own, such as one about a default, at the deployment."""
+def _add_fallback_location(finding: Finding, deployment: Deployment) -> Finding:
+    """Point a finding without a location, such as a finding about a default, at the deployment's declaration."""
     if finding.spans:
         return finding
     is_note = finding.severity == "note"
     return replace(finding, shown_at=deployment.span) if is_note else replace(finding, spans=(deployment.span,))
 
 
-def _add_target(options: Options, deployment: Deployment) -> Options:
+def _add_deployment_target(options: Options, deployment: Deployment) -> Options:
+    """Return `options` with the deployment's release name, namespace and chart version added."""
     location = f"{deployment.span.source}:{deployment.span.line}"
     candidate = TargetCandidate(
         TargetOrigin.DEPLOYMENT, location, release=deployment.release, namespace=deployment.namespace
@@ -144,6 +146,7 @@ def merge_findings(results: Sequence[DeploymentResult]) -> list[Finding]:
 
 
 def _is_reported_by_all(finding: Finding, results: Sequence[DeploymentResult]) -> bool:
+    """Return whether every deployment that reads the finding's file reports the finding."""
     readers = (result for result in results if finding.spans[0].source in result.deployment.files)
     return all(
         any((other.message, other.spans) == (finding.message, finding.spans) for other in result.findings)

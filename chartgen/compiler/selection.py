@@ -48,25 +48,26 @@ class Selector:
             return True
         by_comment = [
             (index, code)
-            for index in self._find_comments(finding)
+            for index in self._find_ignore_comments(finding)
             for code in self.ignores[index].codes
             if fnmatchcase(finding.code, code)
         ]
         self.used.update(by_comment)
-        if by_comment or _has_match(finding.code, self.selection.ignore):
+        if by_comment or _is_code_matched(finding.code, self.selection.ignore):
             return False
         # notes explain the other findings, so they are always selected
         selected = not self.selection.select or finding.weight == "note"
-        if not selected and not _has_match(finding.code, self.selection.select):
+        if not selected and not _is_code_matched(finding.code, self.selection.select):
             return False
         if not finding.spans:
             return True
         file = finding.spans[0].source
         return not any(
-            _has_match(finding.code, codes) and fnmatchcase(file, pattern) for pattern, codes in self.selection.files
+            _is_code_matched(finding.code, codes) and fnmatchcase(file, pattern)
+            for pattern, codes in self.selection.files
         )
 
-    def _find_comments(self, finding: Finding) -> list[int]:
+    def _find_ignore_comments(self, finding: Finding) -> list[int]:
         """Return the indexes of the comments that apply to a finding's line, a parent key's line or its whole file."""
         if not self.ignores:
             return []
@@ -91,6 +92,7 @@ class Selector:
         yield from limit_findings(chain(self.invalid_comments, unused))
 
     def _report_unused_comments(self, has_chart: bool) -> Iterator[Finding]:
+        """Yield a warning for each code in an ignore comment that suppressed no finding."""
         for index, ignore in enumerate(self.ignores):
             for code in ignore.codes:
                 about_objects = code in KINDS and KINDS[code].about == "object"
@@ -115,5 +117,5 @@ def create_selector(selection: Selection, sources: Sequence[Source]) -> Selector
     return Selector(selection, sources, all_ignores, [warning for _, invalid in parsed for warning in invalid])
 
 
-def _has_match(code: str, patterns: Iterable[str]) -> bool:
+def _is_code_matched(code: str, patterns: Iterable[str]) -> bool:
     return any(fnmatchcase(code, pattern) for pattern in patterns)

@@ -83,7 +83,7 @@ def transform_documents(
 
 
 def _get_fixed_names(effective: Mapping[str, Any]) -> dict[str, str]:
-    """Return the names that do not depend on the Helm release, keyed by their Helm expression."""
+    """Return the chart's full name and app label by Helm expression, omitting any that depend on the release."""
     fixed = {FULL_NAME: names.get_static_fullname(effective), 'include "consul.name" .': names.get_app_label(effective)}
     return {expression: name for expression, name in fixed.items() if name}
 

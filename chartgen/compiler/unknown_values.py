@@ -21,12 +21,12 @@ def collect_unknown(layers: Sequence[Layer]) -> tuple[Unknown, ...]:
             unknown
             for index, layer in enumerate(layers)
             for unknown in layer.unknown
-            if not any(_is_replaced(unknown.path, later.source) for later in layers[index + 1 :])
+            if not any(_is_replaced_by_source(unknown.path, later.source) for later in layers[index + 1 :])
         )
     )
 
 
-def _is_replaced(path: KeyPath, source: Source) -> bool:
+def _is_replaced_by_source(path: KeyPath, source: Source) -> bool:
     if source.edits:
         return any(path[: len(assigned)] == assigned for assigned, _ in source.edits)
     return any(_has_leaf(source.data, ancestor) for ancestor in tree.iter_ancestors(path))
@@ -52,7 +52,7 @@ def select_certain_findings(checked: CheckResult, unknown_paths: Collection[KeyP
     """Return the findings that do not depend on any unknown value."""
     if not unknown_paths:
         return list(checked.findings)
-    findings = [finding for finding in checked.findings if _is_certain(finding, checked, unknown_paths)]
+    findings = [finding for finding in checked.findings if _is_finding_certain(finding, checked, unknown_paths)]
     if any(finding.code == "rules-wait" for finding in checked.findings):
         invalid_paths = [
             path
@@ -63,7 +63,8 @@ def select_certain_findings(checked: CheckResult, unknown_paths: Collection[KeyP
     return findings
 
 
-def _is_certain(finding: Finding, checked: CheckResult, unknown_paths: Collection[KeyPath]) -> bool:
+def _is_finding_certain(finding: Finding, checked: CheckResult, unknown_paths: Collection[KeyPath]) -> bool:
+    """Return whether a finding holds regardless of the values at `unknown_paths`."""
     if finding.code in ("rules-wait", "ignore-unused"):
         return False
     if finding.about in ("key", "setup", "text", "whole text") or removed.find_removal(finding.path):

@@ -70,7 +70,7 @@ def explain_as_text(
         lines += _format_table([_summarize_key(candidate.name, candidate.schema) for candidate in subject], width)
     elif not subject.path:
         lines = ["Top-level sections. To list a section's keys, run `chartgen explain SECTION`.", ""]
-        lines += _format_keys(subject, width)[2:]
+        lines += _format_section_keys(subject, width)[2:]
     else:
         lines = [
             make_painter(colour)(subject.name, "1"),
@@ -79,7 +79,7 @@ def explain_as_text(
             "",
         ]
         lines += format_key_details(subject, checked, width)
-        lines += _format_keys(subject, width) if subject.keys else []
+        lines += _format_section_keys(subject, width) if subject.keys else []
     return "\n".join(lines) + "\n"
 
 
@@ -273,7 +273,7 @@ def list_affected_objects(key_schema: KeySchema, checked: CheckResult) -> tuple[
     return [], "nothing with these values" + (f", because {format_path(disabled)} is false" if disabled else "")
 
 
-def _format_keys(key_schema: KeySchema, width: int) -> list[str]:
+def _format_section_keys(key_schema: KeySchema, width: int) -> list[str]:
     """Format a table of a section's keys, with the default and a one-sentence description of each."""
     title = "keys of each item" if "items" in key_schema.schema else "keys"
     rows = [_summarize_key(key, nodes.resolve_refs(child)) for key, child in key_schema.keys.items()]

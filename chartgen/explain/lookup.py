@@ -44,7 +44,7 @@ def find_key_by_path(path: KeyPath) -> KeySchema | None:
 
 
 def _find_key(keys: Iterable[str]) -> KeySchema | None:
-    """Follow keys through the schema. A list's `[]` is optional: `gateways.name` means `gateways[].name`."""
+    """Look up nested keys in the schema. A list's `[]` is optional: `gateways.name` means `gateways[].name`."""
     node: Mapping[str, Any] = resolve_refs(schema.load_full_schema())
     default: Any = schema.load_defaults()
     path: KeyPath = ()

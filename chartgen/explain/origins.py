@@ -54,7 +54,7 @@ def trace_object(query: str, field: str, checked: CheckResult) -> ObjectTrace:
     marks = (removed[document],) if document in removed else document.changed_fields
     redacted = redact(resolve_placeholders(document.data, _format_expression))
     altered = tuple((mark.path, tree.get_value(redacted, mark.path), mark.changed_by) for mark in marks)
-    name, file = _format_title(document, effective), f"templates/{document.template}"
+    name, file = _format_object_name(document, effective), f"templates/{document.template}"
     if not field:
         rows = [_trace_value(path, checked) for path in sorted(document.reads)]
         overridden = tuple(row for row in rows if row[2] != "default")
@@ -112,7 +112,7 @@ def serialize_trace(trace: ObjectTrace) -> dict[str, Any]:
     }
 
 
-def _format_title(document: Document, effective: Mapping[str, Any]) -> str:
+def _format_object_name(document: Document, effective: Mapping[str, Any]) -> str:
     """Return an object's kind and name, such as Service/RELEASE-consul-dns."""
     names = install_time.make_name_evaluator(
         effective, affected_objects.PLACEHOLDER_TARGET.release, affected_objects.PLACEHOLDER_TARGET.namespace
@@ -124,7 +124,7 @@ def _find_document(query: str, documents: Sequence[Document], effective: Mapping
     """Return the object for a `Kind/name` query, in which the release prefix is optional."""
     kind, _, name = query.partition("/")
     same_kind = [document for document in documents if document.kind.lower() == kind.lower()]
-    by_title = {_format_title(document, effective): document for document in same_kind}
+    by_title = {_format_object_name(document, effective): document for document in same_kind}
     for suffix in (f"/{name}", f"-{name}", f"-{name.removeprefix('consul-')}"):
         matches = [document for title, document in by_title.items() if title.endswith(suffix)]
         if len(matches) == 1:
@@ -149,7 +149,7 @@ def _report_unknown_field(field: str, document: Document, path: KeyPath) -> Find
     keys = ", ".join(content) if isinstance(content, dict) else ""
     if isinstance(content, list):
         keys = f"{len(content)} items"
-    hint = f"{format_path(parent) or 'it'} has {keys}" if keys else ""
+    hint = f"{format_path(parent) or 'the object'} has {keys}" if keys else ""
     return Finding("unknown-field", f"the {document.kind} has no field {field}", found=field, hint=hint)
 
 

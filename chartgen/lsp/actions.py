@@ -33,7 +33,7 @@ def list_code_actions(
     """Return the code actions for the findings in a range, plus fix-all. `analyze` checks an edited text."""
     actions: list[lsp.CodeAction] = []
     analyze = cache(analyze)
-    if _is_requested(lsp.CodeActionKind.QuickFix, only):
+    if _is_kind_requested(lsp.CodeActionKind.QuickFix, only):
         for finding in analysis.findings:
             spans = [span for part in (finding, *finding.parts) for span in part.spans]
             if any(_is_in_range(analysis, span, selection) for span in spans):
@@ -41,12 +41,12 @@ def list_code_actions(
                 actions += _make_ignore_action(analysis, finding, analyze)
     # clients ask on every cursor move, and fixing a whole deployment is too slow for that
     is_wanted = bool(only or actions) or analysis.deployments is None
-    if is_wanted and _is_requested(FIX_ALL, only) and (edit := make_fix_all_edit(analysis, analyze)) is not None:
+    if is_wanted and _is_kind_requested(FIX_ALL, only) and (edit := make_fix_all_edit(analysis, analyze)) is not None:
         actions.append(lsp.CodeAction("Apply all safe fixes", kind=FIX_ALL, edit=edit))
     return actions
 
 
-def _is_requested(kind: str, only: Sequence[str]) -> bool:
+def _is_kind_requested(kind: str, only: Sequence[str]) -> bool:
     return not only or any(kind == requested or kind.startswith(f"{requested}.") for requested in only)
 
 
@@ -61,7 +61,7 @@ def _is_in_range(analysis: DocumentAnalysis, span: Span, selection: lsp.Range) -
 def _make_fix_actions(analysis: DocumentAnalysis, finding: Finding) -> Iterator[lsp.CodeAction]:
     """Yield an action for each fix of a finding. An unsafe fix states its risk and is never preferred."""
     fixes = fix.list_fixes([finding])
-    for candidate, new_text, risk in _list_edits(analysis, finding):
+    for candidate, new_text, risk in _iter_fix_edits(analysis, finding):
         if edit := _make_workspace_edit(analysis, new_text):
             description = fix.describe_fix(candidate)
             title = description[0].upper() + description[1:]
@@ -69,31 +69,31 @@ def _make_fix_actions(analysis: DocumentAnalysis, finding: Finding) -> Iterator[
             yield _make_quick_fix(title, edit, analysis, finding, is_preferred=len(fixes) == 1 and not risk)
 
 
-def _list_edits(analysis: DocumentAnalysis, finding: Finding) -> Iterator[tuple[Fix, str, str]]:
+def _iter_fix_edits(analysis: DocumentAnalysis, finding: Finding) -> Iterator[tuple[Fix, str, str]]:
     """Yield each fix of a finding, the text with that fix, and its risk."""
     if analysis.deployments is not None:
         for candidate, text, risk in DocumentFixer(analysis.deployments, analysis.options).list_edits(finding):
-            yield candidate, _restore_encoding(analysis.text, text), risk
+            yield candidate, _restore_line_endings_and_bom(analysis.text, text), risk
         return
     for candidate in fix.list_fixes([finding]):
         text = fix.apply_fixes(analysis.parsed.text, [candidate])
-        yield candidate, text, _find_risk(analysis, text)
+        yield candidate, text, _find_edit_risk(analysis, text)
 
 
-def _restore_encoding(original: DocumentText, text: str) -> str:
-    """Give a text with LF line endings the line endings and the byte order mark of a document."""
+def _restore_line_endings_and_bom(original: DocumentText, text: str) -> str:
+    """Convert LF `text` to the line endings of `original`, and restore any byte order mark."""
     bom = "\ufeff" if original.text.startswith("\ufeff") else ""
     return bom + text.replace("\n", original.detect_line_ending())
 
 
-def _find_risk(analysis: DocumentAnalysis, new_text: str) -> str:
+def _find_edit_risk(analysis: DocumentAnalysis, new_text: str) -> str:
     """Return why an edit of the document is unsafe for a running release, or "" if it is safe."""
     if analysis.release is None:
         return ""
     try:
         return fix.find_risk(analysis.parsed.text, new_text, [analysis.release])
     except Rejected:
-        return "its effect cannot be determined because the file cannot be parsed"
+        return "the effect of the change cannot be determined because the file cannot be parsed"
 
 
 def _make_quick_fix(
@@ -122,7 +122,7 @@ def _make_workspace_edit(analysis: DocumentAnalysis, new_text: str) -> lsp.Works
 
 
 def _make_ignore_action(analysis: DocumentAnalysis, finding: Finding, analyze: Analyzer) -> Iterator[lsp.CodeAction]:
-    """Yield an action that suppresses a finding with an ignore comment, if any position for the comment works."""
+    """Yield an action that adds an ignore comment, unless no comment can suppress the finding."""
     if (
         finding.weight in ("refused", "note")
         or finding.code in _IGNORE_COMMENT_CODES
@@ -178,11 +178,12 @@ def make_fix_all_edit(analysis: DocumentAnalysis, analyze: Analyzer) -> lsp.Work
     """Return the edit that applies all safe fixes, or None if there are none."""
     if analysis.deployments is not None and fix.list_fixes(analysis.findings):
         fixed_text = DocumentFixer(analysis.deployments, analysis.options).fix_all()
-        return _make_workspace_edit(analysis, _restore_encoding(analysis.text, fixed_text))
+        return _make_workspace_edit(analysis, _restore_line_endings_and_bom(analysis.text, fixed_text))
     if analysis.source is None:
         return None
 
     def apply_passes(skipped: Collection[Fix]) -> str:
+        """Return the text after repeatedly applying all fixes except `skipped`."""
         text, remaining = analysis.parsed.text, analysis.findings
         # findings that a fix uncovers are left until the whole text can be parsed
         for _ in range(_MAX_PASSES if text == analysis.text.text else 1):
@@ -193,7 +194,7 @@ def make_fix_all_edit(analysis: DocumentAnalysis, analyze: Analyzer) -> lsp.Work
         return text
 
     fixes = fix.list_fixes(analysis.findings)
-    risks = safety.find_unsafe_fixes(fixes, lambda skipped: _find_risk(analysis, apply_passes(skipped)))
+    risks = safety.find_unsafe_fixes(fixes, lambda skipped: _find_edit_risk(analysis, apply_passes(skipped)))
     return _make_workspace_edit(analysis, apply_passes([unsafe for unsafe, _ in risks]))
 
 

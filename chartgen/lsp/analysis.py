@@ -110,25 +110,27 @@ def load_layers(context: ProjectContext, settings: ClientSettings) -> Surroundin
     """
     if settings.base:
         is_base = context.directory / context.name in [context.directory / name for name in settings.base]
-        return _read_layers(context, () if is_base else settings.base)
+        return _read_surrounding_layers(context, () if is_base else settings.base)
     if not context.builds:
         return SurroundingLayers()
     prefixes = [build.files[: build.files.index(context.name)] for build in context.builds]
     below = [name for name in prefixes[0] if all(name in prefix for prefix in prefixes)]
     if len(context.builds) > 1:
-        return _read_layers(context, below)
+        return _read_surrounding_layers(context, below)
     (build,) = context.builds
-    return _read_layers(context, below, build.files[len(below) + 1 :], build.inline_values)
+    return _read_surrounding_layers(context, below, build.files[len(below) + 1 :], build.inline_values)
 
 
-def _read_layers(
+def _read_surrounding_layers(
     context: ProjectContext, below: Sequence[str], above: Sequence[str] = (), sets: Sequence[Source] = ()
 ) -> SurroundingLayers:
-    def read(name: str) -> Source:
+    """Read the values files below and above a document, and append the inline values `sets`."""
+
+    def read_layer(name: str) -> Source:
         file = os.path.normpath(context.directory / name)
         return source.read_text(files.read_input(file), file if Path(name).is_absolute() else name)
 
-    lower, upper = (load_sources(partial(read, name) for name in names) for names in (below, above))
+    lower, upper = (load_sources(partial(read_layer, name) for name in names) for names in (below, above))
     return SurroundingLayers(lower.sources, (*upper.sources, *sets), (*lower.findings, *upper.findings))
 
 
@@ -162,7 +164,7 @@ class DocumentAnalysis:
     `checked` is None if the document was not checked as a values file. `values` falls back to the last readable state
     where the text is currently unreadable. `consul` is the targeted Consul version. `is_consul_values` is false for
     anything but a values file of this chart. A fix is assessed against `release`, or against `deployments` with
-    `options` if the findings are theirs.
+    `options` if the findings come from deployments.
     """
 
     project: ProjectContext
@@ -201,8 +203,8 @@ def analyze_document(
 
     The client's `base` setting and chartgen.yaml take precedence over the deployments that read a values file.
     """
-    is_stated = bool(context.builds or (settings.base and deployments and deployments.split_layers()))
-    if deployments is not None and deployments.deployments and not is_stated:
+    is_configured = bool(context.builds or (settings.base and deployments and deployments.split_layers()))
+    if deployments is not None and deployments.deployments and not is_configured:
         return _analyze_deployments(text, context, settings, before, deployments)
     is_foreign = deployments is not None and deployments.is_foreign and not context.builds and settings.files != "all"
     if is_foreign or context.name.endswith((*declarations.TERRAFORM_SUFFIXES, *declarations.TEMPLATE_SUFFIXES)):
@@ -249,6 +251,7 @@ def _analyze_values(
     options: Options,
     before: DocumentAnalysis | None,
 ) -> DocumentAnalysis:
+    """Check a values file with its other layers, using earlier values for any unreadable lines."""
     document_values, restored = tolerant_reader.restore_unreadable_values(
         parsed, before.values if before is not None else None
     )

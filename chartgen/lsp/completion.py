@@ -125,6 +125,7 @@ def _suggest_aliases(
 
 
 def _make_alias_item(alias: str, name: str, text: str, edit_range: lsp.Range) -> lsp.CompletionItem:
+    """Create a completion item that is labeled with another chart's key and inserts this chart's key."""
     edit, kind = lsp.TextEdit(edit_range, text), lsp.CompletionItemKind.Reference
     return _make_snippet_item(alias, kind, f"z{alias}", edit, detail=f"called {name} in this chart", filter_text=alias)
 

@@ -18,7 +18,7 @@ class DocumentFixer:
         self._fixer = DeploymentFixer([document.name], options, shared_text.find_read_only_files(document.snapshot))
 
     def list_edits(self, finding: Finding) -> Iterator[tuple[Fix, str, str]]:
-        """Yield each fix of a finding that can be applied with certainty, the new text, and its risk or ""."""
+        """Yield (fix, new text, risk or "") for each of a finding's fixes that can be applied automatically."""
         pending = list_fixes([finding])
         for index, other, fix in self._fixer.list_fixable(self._snapshot) if pending else ():
             lines = {span.line for part in (finding, *finding.parts) for span in part.spans}

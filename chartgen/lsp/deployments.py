@@ -46,25 +46,28 @@ class DocumentDeployments(NamedTuple):
             yield self.rename_spans(finding, local_name)
 
     def rename_spans(self, finding: Finding, local_name: str) -> Finding:
-        """Return a finding in whose spans the document is named `local_name`."""
+        """Return a copy of a finding with the document's name replaced by `local_name` in every span."""
         spans = (span._replace(source=local_name) if span.source == self.name else span for span in finding.spans)
         parts = (self.rename_spans(part, local_name) for part in finding.parts)
         return replace(finding, spans=tuple(spans), parts=tuple(parts))
 
 
 class DeploymentIndex:
-    """The deployments of each workspace directory as they are on disk, and the part that each document needs."""
+    """A cache of repository snapshots, by workspace directory and by document."""
 
     def __init__(self) -> None:
         self._repositories: dict[Path, Snapshot] = {}
         self._narrowed: dict[Path, Snapshot] = {}
 
     def find(self, file: Path, roots: Sequence[Path], texts: Mapping[Path, str]) -> DocumentDeployments | None:
-        """Return what the repository says about a file, or None if nothing. `texts` are the open documents."""
+        """Return the deployments that read a file, or None if the file is unrelated to any Helm release.
+
+        `texts` holds the unsaved text of the open documents.
+        """
         if (on_disk := self._load_repository(file, roots)) is None:
             return None
         name = on_disk.repository.normalize(file)
-        if not _is_relevant(on_disk, name, texts[file]):
+        if not _is_deployment_file(on_disk, name, texts[file]):
             return DocumentDeployments(name, on_disk, True) if name in on_disk.discovery.foreign_files else None
         if file not in self._narrowed:
             self._narrowed[file] = on_disk.narrow([name])
@@ -81,7 +84,7 @@ class DeploymentIndex:
         return DocumentDeployments(name, snapshot._replace(discovery=discovery), name in discovery.foreign_files)
 
     def refresh(self, files: Sequence[Path]) -> None:
-        """Take note of files that were changed, created or deleted on disk."""
+        """Update or invalidate the cached repository snapshots after files were changed, created or deleted."""
         for root, snapshot in [*self._repositories.items()]:
             current = Repository(root)
             texts = {name: current.read_text(name) for name in map(current.normalize, files) if current.contains(name)}
@@ -89,13 +92,14 @@ class DeploymentIndex:
             if len(changed) < len(texts) or not set(changed) <= set(snapshot.repository.files):
                 # only a new search knows which new files git ignores
                 del self._repositories[root]
-            elif any(_is_relevant(snapshot, name, text) for name, text in changed.items()):
+            elif any(_is_deployment_file(snapshot, name, text) for name, text in changed.items()):
                 self._repositories[root] = snapshot.overlay(changed)
             else:
                 self._repositories[root] = snapshot._replace(repository=snapshot.repository.overlay(changed))
         self._narrowed.clear()
 
     def _load_repository(self, file: Path, roots: Sequence[Path]) -> Snapshot | None:
+        """Return the cached snapshot of the repository that contains a file, or None outside a project."""
         root = next((root for root in roots if file.is_relative_to(root)), None)
         git_root = find_git_root(file.parent)
         if git_root is not None and (root is None or git_root.is_relative_to(root.resolve())):
@@ -107,6 +111,6 @@ class DeploymentIndex:
         return self._repositories[root]
 
 
-def _is_relevant(snapshot: Snapshot, name: str, text: str) -> bool:
+def _is_deployment_file(snapshot: Snapshot, name: str, text: str) -> bool:
     """Return whether a file is part of a deployment, or may declare a new one."""
     return bool(snapshot.list_deployments([name])) or ("consul" in text and can_declare_deployment(name, text.encode()))

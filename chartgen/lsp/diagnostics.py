@@ -54,6 +54,7 @@ def find_local_span(analysis: DocumentAnalysis, finding: Finding) -> Span | None
 
 
 def _make_diagnostic(analysis: DocumentAnalysis, finding: Finding, local_span: Span | None) -> lsp.Diagnostic:
+    """Convert a finding to an LSP diagnostic at `local_span`, or at the start of the document."""
     # rule pages ship with chartgen
     page = bundled_paths.RULE_PAGES / f"{finding.code}.md"
     has_page = finding.code in rules.index_rules() and page.is_file()
@@ -82,6 +83,7 @@ def format_message(finding: Finding) -> str:
 
 
 def _list_related_spans(finding: Finding, local_span: Span | None) -> list[tuple[Span, str]]:
+    """Return (span, label) for a finding's other locations and its nested findings."""
     role = "the error starts here" if finding.code == "yaml-syntax" else "conflicting value"
     related = [(span, role) for span in finding.spans if span != local_span]
     related += [(span, part.hint or part.message) for part in finding.parts for span in part.spans[:1]]

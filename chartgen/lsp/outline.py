@@ -28,6 +28,7 @@ def list_symbols(analysis: DocumentAnalysis) -> list[lsp.DocumentSymbol]:
 def _iter_symbols(
     analysis: DocumentAnalysis, text: str, node: Any, secrets: Sequence[Secret]
 ) -> Iterator[lsp.DocumentSymbol]:
+    """Yield a symbol for each entry of a YAML map or list, with nested symbols as children."""
     if node.id == "scalar":
         return
     is_map = node.id == "mapping"
@@ -43,7 +44,7 @@ def _iter_symbols(
         stop = _convert_offset(analysis, text, key.end_mark.index if is_alias else _find_value_end(text, key, value))
         children = [] if is_alias else [*_iter_symbols(analysis, text, value, secrets)]
         yield lsp.DocumentSymbol(
-            name=(str(key.value) if is_map else _name_item(value, index, secrets)) or "…",
+            name=(str(key.value) if is_map else _format_item_label(value, index, secrets)) or "…",
             detail=_preview_scalar(value, secrets) or None if is_map and value.id == "scalar" else None,
             kind=lsp.SymbolKind.Variable if is_alias else _SYMBOL_KINDS[value.id],
             range=analysis.text.to_range(start, max(start, stop)),
@@ -69,7 +70,8 @@ def _convert_offset(analysis: DocumentAnalysis, text: str, index: int) -> int:
     return analysis.text.line_column_to_offset(text.count("\n", 0, index) + 1, index - text.rfind("\n", 0, index))
 
 
-def _name_item(value: Any, index: int, secrets: Sequence[Secret]) -> str:
+def _format_item_label(value: Any, index: int, secrets: Sequence[Secret]) -> str:
+    """Label a list item with its scalar value, its `name`, `key` or `host` field, or its index."""
     if value.id == "scalar":
         return _preview_scalar(value, secrets)
     if value.id == "mapping":

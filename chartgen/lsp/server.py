@@ -124,14 +124,14 @@ server = ValuesLanguageServer()
 def wrap_document_handler(handler: Callable[[DocumentAnalysis, Any], T]) -> Callable[[Any], Awaitable[T | None]]:
     """Wrap a handler so that it receives the document's analysis and runs with its Consul version active."""
 
-    async def feature(params: Any) -> T | None:
+    async def handle_request(params: Any) -> T | None:
         analysis = server.get_analysis(params.text_document.uri)
         if analysis is None:
             return None
         with consul_versions.use_consul_version(analysis.consul):
             return handler(analysis, params)
 
-    return feature
+    return handle_request
 
 
 @server.feature(lsp.INITIALIZE)
@@ -226,13 +226,13 @@ def code_action(analysis: DocumentAnalysis, params: lsp.CodeActionParams) -> lis
 
 @server.feature(lsp.TEXT_DOCUMENT_DEFINITION)
 @wrap_document_handler
-def definition(analysis: DocumentAnalysis, params: lsp.DefinitionParams) -> list[lsp.Location]:
+def text_document_definition(analysis: DocumentAnalysis, params: lsp.DefinitionParams) -> list[lsp.Location]:
     return navigation.find_definition(analysis, analysis.text.to_offset(params.position))
 
 
 @server.feature(lsp.TEXT_DOCUMENT_REFERENCES)
 @wrap_document_handler
-def references(analysis: DocumentAnalysis, params: lsp.ReferenceParams) -> list[lsp.Location]:
+def text_document_references(analysis: DocumentAnalysis, params: lsp.ReferenceParams) -> list[lsp.Location]:
     offset = analysis.text.to_offset(params.position)
     return navigation.find_references(analysis, offset, include_declaration=params.context.include_declaration)
 
@@ -246,7 +246,7 @@ def prepare_rename(analysis: DocumentAnalysis, params: lsp.PrepareRenameParams) 
 
 @server.feature(lsp.TEXT_DOCUMENT_RENAME, lsp.RenameOptions(prepare_provider=True))
 @wrap_document_handler
-def rename(analysis: DocumentAnalysis, params: lsp.RenameParams) -> lsp.WorkspaceEdit | None:
+def text_document_rename(analysis: DocumentAnalysis, params: lsp.RenameParams) -> lsp.WorkspaceEdit | None:
     result = navigation.rename_anchor(analysis, analysis.text.to_offset(params.position), params.new_name)
     if isinstance(result, str):
         raise JsonRpcInvalidParams(result)

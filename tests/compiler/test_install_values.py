@@ -133,8 +133,8 @@ def test_build_lists_the_rules_that_helm_cannot_check():
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("late", "patch", "message"), [
-    ("syncCatalog.k8sPrefix", "{spec: {revisionHistoryLimit: 7}}", "will have no effect because no object uses it"),
-    ("server.replicas", "{spec: {replicas: 7}}", "will not affect every object because a patch overrides it"),
+    ("syncCatalog.k8sPrefix", "{spec: {revisionHistoryLimit: 7}}", "will have no effect because no object uses the value"),
+    ("server.replicas", "{spec: {replicas: 7}}", "will not affect every object because a patch overrides the value"),
     ("server.replicas", "{spec: {revisionHistoryLimit: 7}}", None),
 ])  # fmt: skip
 def test_install_time_value_without_effect_is_reported(tmp_path, late, patch, message):

@@ -27,19 +27,20 @@ def read_baseline(path: str, release: str | None = None, namespace: str | None =
 
 
 def _parse_baseline_file(data: Mapping[str, Any], name: str) -> Baseline:
+    """Convert the data of a `*.adopted.yaml` file to a baseline. Raise `Rejected` if the data is invalid."""
     require_supported_format(data.get("format"), name)
     release, namespace, objects = (data.get(key) for key in ("release", "namespace", "objects"))
     if not (
         isinstance(release, str)
         and isinstance(namespace, str)
         and isinstance(objects, list)
-        and all(map(_is_object, objects))
+        and all(map(_is_kubernetes_object, objects))
     ):
         reject("no-baseline", f"{name} contains neither manifests nor a baseline", name)
     return Baseline(release, namespace, tuple(objects), is_complete=False)
 
 
-def _is_object(data: Any) -> bool:
+def _is_kubernetes_object(data: Any) -> bool:
     return bool(as_map(data).get("kind") and get_map(data, "metadata").get("name"))
 
 

@@ -40,7 +40,7 @@ def render_install_values(
     Raise `Rejected` if a template needs one of these values at build time.
     """
     paths: list[KeyPath] = [tuple(name.split(".")) for name in sorted(set(options.late))]
-    if errors := [*_check_parents(paths, schema.normalize_values(checked.merged.effective))]:
+    if errors := [*_check_parent_maps(paths, schema.normalize_values(checked.merged.effective))]:
         raise Rejected(errors)
     constraints = Constraints()
     try:
@@ -62,7 +62,7 @@ def render_install_values(
     return rendered._replace(documents=documents, text_files=patched.text_files), schemas, findings
 
 
-def _check_parents(paths: Iterable[KeyPath], values: Mapping[str, Any]) -> Iterator[Finding]:
+def _check_parent_maps(paths: Iterable[KeyPath], values: Mapping[str, Any]) -> Iterator[Finding]:
     """Report install-time values below a null or a string, where Helm cannot look them up."""
     for path in paths:
         parents = (path[:length] for length in range(1, len(path)))
@@ -77,12 +77,13 @@ def _check_parents(paths: Iterable[KeyPath], values: Mapping[str, Any]) -> Itera
 
 
 def _report_build_time_value(path: KeyPath, reason: BuildTimeReason) -> Finding:
+    """Return the error for an install-time value that a template needs at build time."""
     return Finding(
         "install-value-decides",
         f"{format_path(path)} cannot be an install-time value because {reason.text}",
         path=path,
         spans=(Span("--late", 0, 0),),
-        hint="set it in your values file" if reason.is_missing else "build a separate chart for each value",
+        hint="set the key in your values file" if reason.is_missing else "build a separate chart for each value",
     )
 
 
@@ -110,14 +111,16 @@ def _report_ineffective_values(
         uses, remaining = len(pattern.findall(before)), len(pattern.findall(after))
         if path in _NAME_PATHS or (uses and remaining == uses):
             continue
-        reason = "a patch overrides it" if uses else "no object uses it"
+        reason = "a patch overrides the value" if uses else "no object uses the value"
         effect = "will not affect every object" if remaining else "will have no effect"
         yield Finding(
             "install-value-without-effect",
             f"setting {format_path(path)} at install time {effect} because {reason}",
             path=path,
             spans=(Span("--late", 0, 0),),
-            hint="remove the patch, or omit --late" if uses else "enable the component that uses it, or omit --late",
+            hint="remove the patch, or omit --late"
+            if uses
+            else "enable the component that uses the value, or omit --late",
         )
 
 

@@ -63,17 +63,18 @@ def _convert_to_string(value: InstallValue) -> InstallValue:
     )
 
 
-def _trim(value: InstallValue, characters: str) -> InstallValue:
+def _trim_characters(value: InstallValue, characters: str) -> InstallValue:
     return _make_string_filter(f"trimAll {quote_go_string(characters)}", lambda text: text.strip(characters))(value)
 
 
-def _format_each(value: InstallValue, before: Any, after: Any = "", globs: bool = True) -> InstallValue:
+def _format_shell_lines(value: InstallValue, before: Any, after: Any = "", globs: bool = True) -> InstallValue:
+    """Implement the `sh_lines` filter for an install-time list."""
     quote = quote_go_string("consul.sh" if globs else "consul.shNoglob")
     go = format_include("each", value.go, to_expression(before), to_expression(after), quote)
     return value.derive(go, FILTERS["sh_lines"](value.at_build or [], "", ""), before, after, yields="lines")
 
 
-def _join(value: InstallValue, separator: str) -> InstallValue:
+def _join_items(value: InstallValue, separator: str) -> InstallValue:
     return value.derive(
         f"(join {quote_go_string(separator)} {value.go})",
         FILTERS["join"](value.at_build or [], separator),
@@ -91,9 +92,9 @@ INSTALL_TIME_FILTERS: dict[str, Callable[..., Any]] = {
     "bool_text": lambda value: value.derive(
         format_include("boolText", f"(list {value.go})"), FILTERS["bool_text"](value.at_build), yields="text"
     ),
-    "sh_lines": _format_each,
+    "sh_lines": _format_shell_lines,
     "int": _convert_to_int,
-    "join": _join,
+    "join": _join_items,
     "lower": _make_string_filter("lower", str.lower),
     "sh": _make_shell_filter("sh"),
     "sh_bare": _make_shell_filter("shBare"),
@@ -103,7 +104,7 @@ INSTALL_TIME_FILTERS: dict[str, Callable[..., Any]] = {
     "suffix": lambda value, suffix: value.derive(
         f"(print {value.text} {quote_go_string(suffix)})", f"{value.at_build}{suffix}", yields="text"
     ),
-    "trim": _trim,
+    "trim": _trim_characters,
     "upper": _make_string_filter("upper", str.upper),
 }
 # these filters transform every character of a string, including the install-time values in it
@@ -182,6 +183,7 @@ def extend_functions(original: Mapping[str, Any]) -> dict[str, Any]:
         )
 
     def compute_checksum(*sources: str) -> Any:
+        """Return the SHA-256 of the templates' objects, as a Helm expression if they use install-time values."""
         text = scalar.format_inline_json([original["objects"](source) for source in sources])
         digest = hashlib.sha256(placeholders.convert_to_template(text).encode()).hexdigest()
         expressions = dict.fromkeys(

@@ -79,6 +79,8 @@ def get_environment() -> environment.ValuesEnvironment:
 
 
 def _extend_jinja_test(usual: Callable[[Any], bool]) -> Callable[[Any], bool]:
+    """Wrap a Jinja test such as `is none` so that it tests the build-time value of an install-time value."""
+
     def test(value: Any) -> bool:
         if isinstance(value, InstallValue) and value.at_build is None:
             value.reject(UNSET_AT_BUILD)

@@ -21,7 +21,7 @@ from chartgen.values.inputs import LoadedValues
 def check_pinned_values(
     loaded: LoadedValues, options: Options, run_stages: Callable[[MergedValues, LoadedValues, Options], CheckResult]
 ) -> CheckResult:
-    """Check values for the chart version in the options. The result has findings, but never a chart."""
+    """Check values against the official chart version `options.chart_version`, without building a chart."""
     pin = chart_pin.resolve_pin(options.chart_version or "")
     user = values.merge_sources(loaded.sources)
     with consul_versions.use_consul_version(pin.nearest_supported.name, explicit=False):

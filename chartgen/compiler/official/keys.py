@@ -27,7 +27,7 @@ def check_keys(
     """Check keys against the pinned chart. Return the values left for schema validation, and the findings."""
     effective = merging.apply_defaults(user, chart_versions.get_default((), pin.version))
     described, findings = user, []
-    for path, finding in _check_section(user, (), effective, pin):
+    for path, finding in _iter_excluded_keys(user, (), effective, pin):
         described = tree.remove_value(described, path)
         findings += [validator.locate_finding(finding, sources)] if finding else []
     return described, limit_findings(findings)
@@ -54,13 +54,13 @@ def is_in_chart(path: KeyPath, pin: ChartPin) -> bool:
 
 def suggest_key(path: KeyPath, pin: ChartPin) -> str:
     """Return the hint for an unknown key, based on the keys of its section in the pinned chart."""
-    siblings = _list_keys(get_table_path(path)[:-1], pin)
+    siblings = _list_pinned_keys(get_table_path(path)[:-1], pin)
     if closest := suggest.find_closest(str(path[-1]), siblings):
         return f"did you mean {format_path((*path[:-1], closest))}?"
     return f"available keys: {', '.join(siblings)}" if 0 < len(siblings) <= _MAX_LISTED_KEYS else ""
 
 
-def _check_section(
+def _iter_excluded_keys(
     section: Mapping[str, Any], parent: KeyPath, effective: Mapping[str, Any], pin: ChartPin
 ) -> Iterator[tuple[KeyPath, Finding | None]]:
     """Yield (path, finding or None) for each value in a section that is excluded from schema validation."""
@@ -77,17 +77,18 @@ def _check_section(
         elif path in _GATEWAY_LISTS and isinstance(value, list):
             for index, gateway in enumerate(value):
                 if isinstance(gateway, Mapping):
-                    yield from _check_section(gateway, (*path, index), effective, pin)
+                    yield from _iter_excluded_keys(gateway, (*path, index), effective, pin)
         else:
-            yield from _check_value(value, path, effective, pin)
+            yield from _iter_excluded_values(value, path, effective, pin)
 
 
-def _check_value(
+def _iter_excluded_values(
     value: Any, path: KeyPath, effective: Mapping[str, Any], pin: ChartPin
 ) -> Iterator[tuple[KeyPath, Finding | None]]:
+    """Yield (path, finding or None) for a value and its children if the schema cannot validate them."""
     key = get_table_path(path)
     if isinstance(value, Mapping) and _is_section(key, pin):
-        yield from _check_section(value, path, effective, pin)
+        yield from _iter_excluded_keys(value, path, effective, pin)
         if not _is_in_schema(key):
             yield path, None
     elif all(chart_versions.requires_string(key, version) for version in pin.candidates):
@@ -99,7 +100,7 @@ def _check_value(
         yield path, _check_type(path, value, pin)
 
 
-def _list_keys(section: KeyPath, pin: ChartPin) -> list[str]:
+def _list_pinned_keys(section: KeyPath, pin: ChartPin) -> list[str]:
     return [name for name in chart_versions.list_keys(section) if pin.reads((*section, name))]
 
 
@@ -157,7 +158,7 @@ def _report_non_string(path: KeyPath, value: Any, effective: Mapping[str, Any], 
 
 def _report_chartgen_only(path: KeyPath) -> Finding:
     message = f"the official chart ignores {format_path(path)}; only charts that chartgen compiles have this key"
-    hint = remove(path).with_text("remove it, or deploy a chart from `chartgen build`")
+    hint = remove(path).with_text("remove the key, or deploy a chart from `chartgen build`")
     return Finding("key-not-in-chart", message, path=path, hint=hint)
 
 
@@ -178,7 +179,7 @@ def _report_other_version(path: KeyPath, versions: Sequence[str], pin: ChartPin)
     later = [version for version in versions if parse_version_number(version) > parse_version_number(pin.version)]
     if later:
         message = f"{format_path(path)} needs chart {later[0]}; {pinned}"
-        hint: str = remove(path).with_text(f"upgrade the chart to {later[0]}, or remove the key: it has no effect")
+        hint: str = remove(path).with_text(f"upgrade the chart to {later[0]}, or remove the key, which has no effect")
         return Finding("key-not-in-chart", message, path=path, hint=hint)
     message = f"{format_path(path)} was removed after chart {versions[-1]}; {pinned}"
     return Finding("removed-value", message, path=path, hint=describe_replacement(get_table_path(path), pin))
@@ -188,6 +189,6 @@ def describe_replacement(key: KeyPath, pin: ChartPin) -> Hint:
     """Return the hint for a key that was removed before the pinned chart version."""
     removal = removed.find_removal(key)
     if removal is None or (removal.to and not pin.reads(removal.to)):
-        return Hint("remove it")
+        return Hint("remove the key")
     advice = removal.advice or f"set {format_path((*removal.to, *key[len(removal.path) :]))}"
     return Hint(f"{removal.why}; {advice}")

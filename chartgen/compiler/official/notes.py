@@ -21,12 +21,13 @@ def explain_pin(pin: ChartPin, spans: tuple[Span, ...]) -> Iterator[Finding]:
     if pin.is_before(FIRST_CHART_WITH_RULES):
         message = (
             f"chart {pin.name} is older than {FIRST_CHART_WITH_RULES}: its keys were checked, "
-            "but types are not verified and rules were skipped"
+            "but types were not verified and rules were skipped"
         )
         yield Finding("chart-version-assumed", message, spans=spans)
 
 
 def _describe_resolution(pin: ChartPin) -> str:
+    """Return which chart version was checked in place of the pinned version, or "" for an exact match."""
     match pin.resolution:
         case "range":
             return f"checked against chart {pin.version}, the highest known version that matches {pin.text}"
@@ -35,7 +36,7 @@ def _describe_resolution(pin: ChartPin) -> str:
         case "newer":
             return (
                 f"chart {pin.text} is newer than {pin.version}, the latest that chartgen knows; "
-                f"checked against {pin.version}, so unknown keys and rules are only warnings"
+                f"checked against {pin.version}, so unknown keys and rule violations are only warnings"
             )
     return ""
 

@@ -1,4 +1,4 @@
-"""Decide which findings of the normal stages apply to a pinned version of the official chart, and how certainly."""
+"""Decide which findings of the normal stages apply to a pinned version of the official chart, and their severity."""
 
 import re
 from collections.abc import Iterable, Mapping, Sequence
@@ -64,7 +64,7 @@ def select_findings(
             selected.append(finding)
         elif _is_about_structure(finding):
             selected.append(_adapt_structure_finding(finding, pin))
-        elif _is_relevant(finding, user, pin):
+        elif _is_relevant_to_pin(finding, user, pin):
             adapted = _restrict_hint(finding, pin)
             selected.append(adapted if pin.is_compiled else _downgrade_to_warning(adapted, pin))
     return selected
@@ -86,6 +86,7 @@ def _is_about_structure(finding: Finding) -> bool:
 
 
 def _adapt_structure_finding(finding: Finding, pin: ChartPin) -> Finding:
+    """Adjust the severity and hint of a finding about a key or type to the pinned chart version."""
     if finding.code != "unknown-key":
         return _downgrade_to_warning(finding, pin) if pin.is_before(FIRST_CHART_WITH_RULES) else finding
     targets = [finding.meant, *(edit.path for edits in _get_alternatives(finding) for edit in edits)]
@@ -96,7 +97,7 @@ def _adapt_structure_finding(finding: Finding, pin: ChartPin) -> Finding:
     return _downgrade_to_warning(finding, pin) if pin.resolution == "newer" else finding
 
 
-def _is_relevant(finding: Finding, user: Mapping[str, Any], pin: ChartPin) -> bool:
+def _is_relevant_to_pin(finding: Finding, user: Mapping[str, Any], pin: ChartPin) -> bool:
     """Return whether a finding from a rule or manifest check can apply to the pinned chart."""
     if finding.code in _NEVER_RELEVANT or not keys.is_in_chart(finding.path, pin):
         return False

@@ -35,15 +35,17 @@ def report_outdated_chart(pin: ChartPin, checked: CheckResult, spans: tuple[Span
     if pin.resolution in ("newer", "unknown"):
         return
     effective = checked.merged.effective
-    images = {key: str(_get_value(effective, key)) for key in _list_image_keys(checked, pin)}
-    unassessed = [key for key, image in images.items() if not _has_version(image) or _is_unknown(key, checked)]
+    images = {key: str(_get_dotted_value(effective, key)) for key in _list_image_keys(checked, pin)}
+    unassessed = [
+        key for key, image in images.items() if not _has_version_tag(image) or _is_value_unknown(key, checked)
+    ]
     assessed = {key: image for key, image in images.items() if key not in unassessed}
     vulnerabilities = _find_vulnerabilities(assessed, effective)
     path = find_upgrade_path(pin.version, enterprise=any(map(image_versions.is_enterprise, images.values())))
     if not vulnerabilities and not path:
         return
     defaults = chart_versions.get_default((), pin.version)
-    overridden = [key for key, image in images.items() if image != _get_value(defaults, key)]
+    overridden = [key for key, image in images.items() if image != _get_dotted_value(defaults, key)]
     yield Finding(
         "chart-outdated",
         ". ".join([_summarize_vulnerabilities(pin, vulnerabilities), *_iter_caveats(pin, unassessed, checked)]),
@@ -58,7 +60,7 @@ def _get_consul_minor(version: str) -> tuple[int, int]:
     return parse_minor_version(chart_versions.get_consul_version(version))
 
 
-def _get_value(values: Mapping[str, Any], key: str) -> Any:
+def _get_dotted_value(values: Mapping[str, Any], key: str) -> Any:
     return tree.get_value(values, key.split("."))
 
 
@@ -66,12 +68,12 @@ def _is_enabled(effective: Mapping[str, Any], key: str) -> bool:
     return bool(chart_versions.resolve_value(tuple(key.split(".")), effective))
 
 
-def _has_version(image: str) -> bool:
+def _has_version_tag(image: str) -> bool:
     is_consul_image = image_versions.find_image_kind(image) is not None
     return is_consul_image and parse_minor_version(image_name.get_tag(image)) != UNKNOWN_VERSION
 
 
-def _is_unknown(key: str, checked: CheckResult) -> bool:
+def _is_value_unknown(key: str, checked: CheckResult) -> bool:
     return not checked.invalid_paths.isdisjoint(tree.iter_ancestors(tuple(key.split("."))))
 
 
@@ -79,7 +81,10 @@ def _list_image_keys(checked: CheckResult, pin: ChartPin) -> list[str]:
     """Return the keys of the images that the release runs."""
     effective = checked.merged.effective
     overrides = [f"{section}.image" for section in ("server", "client") if _is_enabled(effective, f"{section}.enabled")]
-    agents = [key if _get_value(effective, key) or _is_unknown(key, checked) else "global.image" for key in overrides]
+    agents = [
+        key if _get_dotted_value(effective, key) or _is_value_unknown(key, checked) else "global.image"
+        for key in overrides
+    ]
     dataplane = [_DATAPLANE] if _is_enabled(effective, "connectInject.enabled") else []
     return [key for key in dict.fromkeys([*agents, _CONTROL_PLANE, *dataplane]) if pin.reads(tuple(key.split(".")))]
 
@@ -96,6 +101,7 @@ def _find_vulnerabilities(images: Mapping[str, str], effective: Mapping[str, Any
 
 
 def _summarize_vulnerabilities(pin: ChartPin, vulnerabilities: Mapping[str, Mapping[str, Any]]) -> str:
+    """Return a sentence with the number of vulnerabilities and the most severe CVE."""
     if not vulnerabilities:
         return f"chart {pin.name} is not the latest; no known vulnerability applies to these values"
     (cve, worst), count = next(iter(vulnerabilities.items())), len(vulnerabilities)
@@ -114,17 +120,18 @@ def _format_cves_by_image(images: Mapping[str, str], vulnerabilities: Mapping[st
 def _iter_caveats(pin: ChartPin, unassessed: list[str], checked: CheckResult) -> Iterator[str]:
     """Yield a sentence for each reason why the list of vulnerabilities may be wrong or incomplete."""
     if unassessed:
-        yield f"Not assessed, because the image or its version is unknown: {', '.join(unassessed)}"
+        yield f"These images were not assessed because their name or version is unknown: {', '.join(unassessed)}"
     if () in checked.invalid_paths:
         yield "A values source that could not be read may override the images"
     if pin.resolution == "unrecorded":
         yield f"The default images are assumed to match chart {pin.version}"
     if not pin.reads(tuple(_DATAPLANE.split("."))):
         first_year = min(cve.split("-")[1] for cve in bundle.load_table("vulnerabilities"))
-        yield f"There may be more: chartgen has no data from before {first_year}, and none on this chart's Envoy image"
+        yield f"The list may be incomplete: chartgen has no data before {first_year} or for this chart's Envoy image"
 
 
 def _suggest_upgrade(pin: ChartPin, path: list[str], overridden: list[str]) -> str:
+    """Return the hint for an outdated chart: the upgrade path, and the overridden images to update."""
     keys = " and ".join(overridden)
     if not path:
         return f"remove {keys} to use the chart's images" if overridden else "no newer chart is known"
