@@ -49,7 +49,7 @@ def main(arguments: list[str]) -> int:
 
     If the source files have errors, print those instead and return 1.
     """
-    if errors := lint_sources.find_errors():
+    if errors := lint_sources.find_source_errors():
         print(*errors, sep="\n", file=sys.stderr)
         return 1
     check = "--check" in arguments

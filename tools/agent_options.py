@@ -22,7 +22,7 @@ _KINDS: Mapping[str, Node] = {
 
 
 class OptionRow(NamedTuple):
-    """A row of the table.
+    """An agent option in `schema/_agent.yaml`: its type, its first Consul version and its replacement.
 
     `replacement` is the successor of a deprecated option, "" if it has none, and None if it is not deprecated.
     """
@@ -33,7 +33,7 @@ class OptionRow(NamedTuple):
 
     @classmethod
     def parse(cls, line: str) -> "OptionRow":
-        """Parse a row. Raise `ValueError` for an annotation other than `since` and `gone`."""
+        """Parse a type and its annotations. Raise `ValueError` for an annotation other than `since` and `gone`."""
         kind, *annotations = line.split(", ")
         option = cls(kind)
         for annotation in annotations:
@@ -64,10 +64,10 @@ def _parse_version(version: str) -> tuple[int, ...]:
     return tuple(int(part) for part in version.split(".") if part)
 
 
-def _build_node(kind: str) -> Node:
+def _build_type_schema(kind: str) -> Node:
     """Return the schema for a kind of value. Raise `KeyError` for an unknown kind."""
     if kind.startswith("map of "):
-        return {**_KINDS["map"], "additionalProperties": _build_node(kind.removeprefix("map of "))}
+        return {**_KINDS["map"], "additionalProperties": _build_type_schema(kind.removeprefix("map of "))}
     return dict(_KINDS[kind])
 
 
@@ -93,9 +93,9 @@ def build_definitions(options: Mapping[str, Any]) -> dict[str, Node]:
             return define_section(name, line)
         parsed = OptionRow.parse(line)
         if parsed.replacement is None:
-            return _build_node(parsed.kind)
+            return _build_type_schema(parsed.kind)
         advice = f"use {parsed.replacement}" if parsed.replacement else "remove it"
-        return {**_build_node(parsed.kind), "deprecated": True, "deprecationMessage": advice}
+        return {**_build_type_schema(parsed.kind), "deprecated": True, "deprecationMessage": advice}
 
     define_section("agent", options)
     # the whole configuration may also be a string

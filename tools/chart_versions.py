@@ -68,14 +68,14 @@ def generate_files() -> dict[str, str]:
 def read_charts(source: Path) -> Iterator[ChartFacts]:
     """Read the charts in a Git clone or a directory, skipping other charts and prereleases."""
     is_clone = (source / ".git").exists() or (source / "HEAD").is_file()
-    for tag, files in _read_tags(source) if is_clone else _read_directory(source):
+    for tag, files in _read_tagged_charts(source) if is_clone else _read_chart_directory(source):
         metadata = yaml.safe_load(files.get("Chart.yaml", "{}"))
         # at some tags, Chart.yaml has the previous version or a development version
         if metadata.get("name") == "consul" and "-" not in (version := tag or metadata["version"]):
             yield _inspect_chart(version, metadata, files)
 
 
-def _read_tags(clone: Path) -> Iterator[tuple[str, dict[str, str]]]:
+def _read_tagged_charts(clone: Path) -> Iterator[tuple[str, dict[str, str]]]:
     """Yield the version and the chart's files for each release tag that has a chart."""
     git = ["git", "-C", str(clone)]
     tags = subprocess.run([*git, "tag"], capture_output=True, text=True, check=True).stdout
@@ -88,7 +88,7 @@ def _read_tags(clone: Path) -> Iterator[tuple[str, dict[str, str]]]:
                 break
 
 
-def _read_directory(directory: Path) -> Iterator[tuple[str, dict[str, str]]]:
+def _read_chart_directory(directory: Path) -> Iterator[tuple[str, dict[str, str]]]:
     """Yield ("", files) for each chart archive and chart directory. Only Git tags supply a version."""
     for entry in sorted(directory.iterdir()):
         if entry.suffix == ".tgz":
@@ -99,6 +99,7 @@ def _read_directory(directory: Path) -> Iterator[tuple[str, dict[str, str]]]:
 
 
 def _read_archive(content: bytes) -> dict[str, str]:
+    """Return the text of Chart.yaml, values.yaml and the templates in a tar archive, by path in the chart."""
     with tarfile.open(fileobj=io.BytesIO(content)) as archive:
         return {
             name: file.read().decode()
@@ -109,6 +110,7 @@ def _read_archive(content: bytes) -> dict[str, str]:
 
 
 def _inspect_chart(version: str, metadata: Mapping[str, Any], files: Mapping[str, str]) -> ChartFacts:
+    """Extract the Consul version, defaults, undocumented keys and string-only keys from a chart's files."""
     defaults = _flatten_defaults(yaml.load(files["values.yaml"], yaml.CSafeLoader))
     # the first charts have no appVersion
     consul = metadata.get("appVersion") or defaults["global.image"].rpartition(":")[2]
@@ -121,6 +123,7 @@ def _inspect_chart(version: str, metadata: Mapping[str, Any], files: Mapping[str
 
 
 def _flatten_defaults(defaults: Mapping[str, Any]) -> dict[str, Any]:
+    """Map each dotted key in nested defaults to its value. The value of a map is `{}`."""
     return {
         ".".join(map(str, path)): {} if isinstance(default, Mapping) else default
         for path, default in tree.walk(defaults, into_lists=False)
@@ -133,13 +136,13 @@ def _derive_from_schema(recorded: Mapping[str, ChartFacts]) -> Iterator[ChartFac
 
     Facts about templates are copied from the previous version. A patch version also keeps the previous patch's keys.
     """
-    for release in consul_versions.load_supported_versions().values():
-        if release.control_plane in recorded:
+    for supported in consul_versions.load_supported_versions().values():
+        if supported.control_plane in recorded:
             continue
-        with consul_versions.use_consul_version(release.name):
+        with consul_versions.use_consul_version(supported.name):
             defaults = _flatten_defaults(schema.load_defaults())
         official = {name: value for name, value in defaults.items() if not is_chartgen_only(tuple(name.split(".")))}
-        derived = ChartFacts(release.control_plane, release.version, official, {}, {})
+        derived = ChartFacts(supported.control_plane, supported.version, official, {}, {})
         if earlier := [v for v in recorded if parse_version_number(v) < parse_version_number(derived.version)]:
             previous = recorded[max(earlier, key=parse_version_number)]
             derived = derived._replace(undocumented=previous.undocumented, strings=previous.strings)
@@ -149,7 +152,7 @@ def _derive_from_schema(recorded: Mapping[str, ChartFacts]) -> Iterator[ChartFac
 
 
 def parse_table(text: str) -> list[ChartFacts]:
-    """Parse the table and return its recorded charts, omitting the versions derived from the schema."""
+    """Parse `schema/chart_versions.json` into its recorded charts, omitting the versions derived from the schema."""
     table = json.loads(text)
     versions = [*table["consul"]]
     charts = [ChartFacts(version, consul, {}, {}, {}) for version, consul in table["consul"].items()]
@@ -162,7 +165,7 @@ def parse_table(text: str) -> list[ChartFacts]:
 
 
 def format_table(official: Iterable[ChartFacts]) -> str:
-    """Format the table as JSON with one line per key. If two charts have the same version, the later chart wins."""
+    """Format the charts as `schema/chart_versions.json`. If two charts have the same version, the later chart wins."""
     by_version = {chart.version: chart for chart in official}
     derived_charts = [*_derive_from_schema(by_version)]
     charts = sorted([*by_version.values(), *derived_charts], key=lambda chart: parse_version_number(chart.version))
@@ -181,7 +184,7 @@ def format_table(official: Iterable[ChartFacts]) -> str:
 
 
 def _iter_version_ranges(name: str, by_chart: Mapping[str, Mapping[str, Any]]) -> Iterator[tuple[str, str, Any]]:
-    """Yield one row for each run of consecutive versions in which a key has the same value."""
+    """Yield (first version, last version, value) for each run of chart versions in which a key has the same value."""
     # repr() distinguishes true from 1, and an absent key from null
     for _, group in groupby(by_chart, lambda version: name in by_chart[version] and repr(by_chart[version][name])):
         run = [*group]

@@ -9,14 +9,14 @@ from tools.crd_notation import Crd, NotationError, load_crds
 
 
 def list_sources() -> list[Path]:
-    """Return the source files in compact notation, one per kind."""
+    """Return the handwritten CRD files in `templates/crds/`, one per kind."""
     excluded = ("_shared.yaml", "component.yaml")
     return sorted(path for path in crds.SOURCE_DIRECTORY.glob("*.yaml") if path.name not in excluded)
 
 
-def load_all_crds(release: str) -> list[Crd]:
+def load_all_crds(consul_version: str) -> list[Crd]:
     """Return all CRDs of a Consul version, sorted by file name."""
-    loaded = [definition for source in list_sources() for definition in load_crds(source, release)]
+    loaded = [definition for source in list_sources() for definition in load_crds(source, consul_version)]
     return sorted(loaded, key=lambda definition: definition.file)
 
 
@@ -26,16 +26,16 @@ def expand_crds() -> dict[str, str]:
     Each Consul version has a directory with an index of its CRDs, and with the CRDs that differ from earlier versions.
     """
     files: dict[str, str] = {}
-    for release in consul_versions.load_supported_versions():
+    for consul_version in consul_versions.load_supported_versions():
         index = []
-        for definition in load_all_crds(release):
+        for definition in load_all_crds(consul_version):
             text = _render_crd(definition)
             identical = (
                 earlier
                 for earlier in consul_versions.load_supported_versions()
                 if files.get(f"{earlier}/{definition.file}") == text
             )
-            directory = next(identical, release)
+            directory = next(identical, consul_version)
             files[f"{directory}/{definition.file}"] = text
             entry = {
                 "folder": directory,
@@ -46,7 +46,7 @@ def expand_crds() -> dict[str, str]:
                 "labels": dict(definition.labels),
             }
             index.append(json.dumps(entry))
-        files[f"{release}/index.json"] = "[\n" + ",\n".join(index) + "\n]\n"
+        files[f"{consul_version}/index.json"] = "[\n" + ",\n".join(index) + "\n]\n"
     return files
 
 
@@ -61,7 +61,7 @@ def _render_crd(definition: Crd) -> str:
         raise NotationError(f"{definition.file}: unknown condition “{definition.when}”")
     text = definition.to_yaml(crds.LABELS_LINE)
     if "{{" in text:
-        raise NotationError(f"{definition.file}: Helm would read {{{{ as a template")
+        raise NotationError(f"{definition.file}: Helm would read {{{{ as a template; remove the double braces")
     return text
 
 

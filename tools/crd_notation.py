@@ -17,7 +17,7 @@ Schema = dict[str, Any]
 
 
 class NotationError(ValueError):
-    """Raised when a compact CRD file is invalid. The message includes the file and line if they are known."""
+    """Raised when a file in `templates/crds/` is invalid. The message includes the file and line if they are known."""
 
 
 _SCALARS: dict[str, Schema] = {
@@ -161,7 +161,7 @@ class _TypeParser:
             schema["default"] = self.parse_default()
         elif limits := self.consume(_RANGE):
             if kind not in _LIMITS:
-                raise self.make_error(f"the range {limits[0]} requires a type with limits")
+                raise self.make_error(f"the range {limits[0]} requires a string, array, object or numeric type")
             for key, bound in zip(_LIMITS[kind], limits.groups(), strict=True):
                 if bound is not None:
                     schema[key] = int(bound)
@@ -198,6 +198,7 @@ def _parse_literal(word: str) -> Any:
 
 
 def _translate_flag(flag: str, kind: str) -> Schema:
+    """Return the schema keywords for a field flag, such as `nullable` or `keyed:name`."""
     if flag == "open":
         return {"x-kubernetes-preserve-unknown-fields": True}
     if flag == "nullable":
@@ -229,19 +230,19 @@ def _parse_lines(block: str, name: str, first_line_number: int = 1) -> tuple[_Li
     return tuple(parse_level(0, len(rows), 0))
 
 
-def _filter_lines(lines: Sequence[_Line], release: str, version: str) -> tuple[_Line, ...]:
+def _filter_lines(lines: Sequence[_Line], consul_version: str, version: str) -> tuple[_Line, ...]:
     """Keep the lines whose markers (`since`, `until`, `in`) allow the given Consul version and API version."""
     kept = []
     for line in lines:
         name_match = _NAME.match(line.text)
         markers = dict(marker.split(":") for marker in name_match[3].split()) if name_match else {}
-        if markers.get("in", version) == version and _is_in_range(release, markers, line.location):
-            kept.append(replace(line, children=_filter_lines(line.children, release, version)))
+        if markers.get("in", version) == version and _is_version_in_range(consul_version, markers, line.location):
+            kept.append(replace(line, children=_filter_lines(line.children, consul_version, version)))
     return tuple(kept)
 
 
-def _is_in_range(release: str, markers: Mapping[str, Any], location: str) -> bool:
-    """Return whether the Consul version `release` is between the `since` and `until` markers, inclusive."""
+def _is_version_in_range(consul_version: str, markers: Mapping[str, Any], location: str) -> bool:
+    """Return whether `consul_version` is between the `since` and `until` markers, inclusive."""
     known = list(consul_versions.load_supported_versions())
     since, until = markers.get("since", known[0]), markers.get("until", known[-1])
     for bound in (since, until):
@@ -249,7 +250,7 @@ def _is_in_range(release: str, markers: Mapping[str, Any], location: str) -> boo
             raise NotationError(
                 f"{location}: unknown Consul version {json.dumps(bound)}; expected one of {json.dumps(known)}"
             )
-    return known.index(since) <= known.index(release) <= known.index(until)
+    return known.index(since) <= known.index(consul_version) <= known.index(until)
 
 
 def _parse_field(line: _Line, scope: _Scope) -> tuple[str, bool, Schema]:
@@ -288,6 +289,7 @@ def _find_innermost_schema(schema: Schema) -> Schema:
 
 
 def _parse_properties(lines: Sequence[_Line], scope: _Scope) -> Schema:
+    """Parse field lines into the `properties` and `required` keywords of an object schema."""
     properties: Schema = {}
     required = []
     for line in lines:
@@ -375,20 +377,22 @@ class Crd:
         return f"{head}{name}{labels_line}\n{tail}"
 
 
-def load_crds(source: Path, release: str) -> list[Crd]:
-    """Load a compact file's CRDs for a Consul version. Raise `NotationError` with the location of an error."""
-    shared = _read_compact_file(source.with_name("_shared.yaml"))
-    document = _read_compact_file(source)
+def load_crds(source: Path, consul_version: str) -> list[Crd]:
+    """Load the CRDs that a file in `templates/crds/` defines for a Consul version. Raise `NotationError` on errors."""
+    shared = _read_crd_source(source.with_name("_shared.yaml"))
+    document = _read_crd_source(source)
     if unknown := document.keys() - _FILE_KEYS:
         raise NotationError(f"{source.name}: unknown key {min(unknown)}")
     return [
-        _build_crd(document, entry, shared, release)
+        _build_crd(document, entry, shared, consul_version)
         for entry in document["crds"]
-        if _is_in_range(release, {**document, **entry}, source.name)
+        if _is_version_in_range(consul_version, {**document, **entry}, source.name)
     ]
 
 
-def _build_crd(file: Mapping[str, Any], entry: Mapping[str, Any], shared: Mapping[str, Any], release: str) -> Crd:
+def _build_crd(
+    file: Mapping[str, Any], entry: Mapping[str, Any], shared: Mapping[str, Any], consul_version: str
+) -> Crd:
     """Build the CRD for one entry of `crds`. The entry's keys override the file's top-level keys."""
     if unknown := entry.keys() - _ENTRY_KEYS:
         raise NotationError(f"{entry.get('file')}: unknown key {min(unknown)}")
@@ -408,7 +412,8 @@ def _build_crd(file: Mapping[str, Any], entry: Mapping[str, Any], shared: Mappin
         "names": {key: value for key, value in names.items() if value},
         "scope": options.get("scope", "Namespaced"),
         "versions": [
-            _build_version(options, file["kind"], version, shared, release) for version in options["versions"]
+            _build_api_version(options, file["kind"], version, shared, consul_version)
+            for version in options["versions"]
         ],
     }
     body = {
@@ -421,8 +426,8 @@ def _build_crd(file: Mapping[str, Any], entry: Mapping[str, Any], shared: Mappin
     return Crd(options["file"], options["when"], labels, options.get("chart-labels", True), body)
 
 
-def _build_version(
-    options: Mapping[str, Any], kind: str, version: str, shared: Mapping[str, Any], release: str
+def _build_api_version(
+    options: Mapping[str, Any], kind: str, version: str, shared: Mapping[str, Any], consul_version: str
 ) -> dict[str, Any]:
     """Build one entry of `spec.versions`."""
     (storage_version,) = (name for name, state in options["versions"].items() if "stored" in state.split())
@@ -434,8 +439,8 @@ def _build_version(
     if columns := [_parse_column(shared["columns"].get(column, column)) for column in options.get("columns", [])]:
         entry["additionalPrinterColumns"] = columns
     group = options["name"].partition(".")[2]
-    types = _filter_lines(shared["types"] + options["types"], release, version)
-    fields = _filter_lines(_parse_lines(_STANDARD_FIELDS, "frame") + options["fields"], release, version)
+    types = _filter_lines(shared["types"] + options["types"], consul_version, version)
+    fields = _filter_lines(_parse_lines(_STANDARD_FIELDS, "frame") + options["fields"], consul_version, version)
     scope = _Scope(types, options.get("defaults", {}) | {"group": group})
     schema = _sort_keywords({"description": options["about"], "type": "object"} | _parse_properties(fields, scope))
     if "subresources" in options or "status" in schema["properties"]:
@@ -444,6 +449,7 @@ def _build_version(
 
 
 def _parse_column(text: str) -> dict[str, Any]:
+    """Parse `Heading type .json.path [priority N]` into an entry of `additionalPrinterColumns`."""
     match = _COLUMN.fullmatch(text)
     if not match:
         raise NotationError(f"invalid printer column “{text}”; expected “Heading type .json.path [priority N]”")
@@ -451,8 +457,8 @@ def _parse_column(text: str) -> dict[str, Any]:
     return column | ({"priority": int(match[4])} if match[4] else {})
 
 
-def _read_compact_file(path: Path) -> dict[str, Any]:
-    """Read a compact file, parsing its `types` and `fields` blocks into trees of lines."""
+def _read_crd_source(path: Path) -> dict[str, Any]:
+    """Read a file in `templates/crds/`, parsing its `types` and `fields` blocks into trees of lines."""
     text = path.read_text("utf-8")
     try:
         loaded: Any = yaml12.parse_yaml(text)

@@ -43,30 +43,30 @@ def adapt_for_editors(
     """
     definitions: Mapping[str, Node] = root["$defs"]
 
-    def adapt(original: Node, name: str) -> Node:
+    def adapt_node(original: Node, name: str) -> Node:
         """Adapt one node. `name` is the value's dotted path, or "" in a shared definition."""
-        node = _inline_reference(_add_hover(original, name, kind(original)), definitions)
+        node = _inline_reference(_add_hover_text(original, name, kind(original)), definitions)
         for keyword in ("properties", "patternProperties"):
             if keyword in node:
                 prefix = f"{name}." if name and keyword == "properties" else ""
                 node[keyword] = {
-                    key: adapt(child, f"{prefix}{key}" if prefix else "") for key, child in node[keyword].items()
+                    key: adapt_node(child, f"{prefix}{key}" if prefix else "") for key, child in node[keyword].items()
                 }
         if isinstance(node.get("items"), dict):
-            node["items"] = adapt(node["items"], f"{name}[]" if name else "")
+            node["items"] = adapt_node(node["items"], f"{name}[]" if name else "")
         if isinstance(node.get("additionalProperties"), dict):
-            node["additionalProperties"] = adapt(node["additionalProperties"], "")
+            node["additionalProperties"] = adapt_node(node["additionalProperties"], "")
         for keyword in ("allOf", "anyOf", "oneOf"):
             if keyword in node:
-                node[keyword] = [adapt(branch, "") for branch in node[keyword]]
+                node[keyword] = [adapt_node(branch, "") for branch in node[keyword]]
         node = _tune_completion(_rewrite_error_messages(node))
         return _explain_unknown_keys(node, name, removal_messages, words) if name else node
 
     root = _add_gateway_examples(root)
     adapted_root = {
         **root,
-        "properties": {key: adapt(child, key) for key, child in root["properties"].items()},
-        "$defs": {key: adapt(child, "") for key, child in definitions.items()},
+        "properties": {key: adapt_node(child, key) for key, child in root["properties"].items()},
+        "$defs": {key: adapt_node(child, "") for key, child in definitions.items()},
     }
     return _explain_unknown_keys(adapted_root, "", removal_messages, {})
 
@@ -133,7 +133,7 @@ def _explain_unknown_keys(
     return {**open_node, "allOf": [*node.get("allOf", ()), part]}
 
 
-def _add_hover(original: Node, name: str, kind: str) -> Node:
+def _add_hover_text(original: Node, name: str, kind: str) -> Node:
     """Add hover text to a node: its path, description, type, default and an example."""
     if not name and "$ref" in original:
         return original
@@ -230,7 +230,7 @@ def _tune_completion(node: Node) -> Node:
     default = node.get("default")
     _convert_examples_to_snippets(node)
     types = node.get("type", ())
-    if _is_number(types) and not node.keys() & {"default", "examples", "enum", "anyOf"}:
+    if _is_numeric_type(types) and not node.keys() & {"default", "examples", "enum", "anyOf"}:
         # for a number without a default or examples, the server inserts 0, which is rarely intended
         del node["type"]
         return {**node, "anyOf": [{EDITOR_ONLY_KEYWORD: {"type": types}, "type": types}]}
@@ -254,7 +254,7 @@ def _tune_completion(node: Node) -> Node:
     return _hide_from_completion(node, keywords if needs_quotes else (*keywords, "type"))
 
 
-def _is_number(types: str | Sequence[str]) -> bool:
+def _is_numeric_type(types: str | Sequence[str]) -> bool:
     return ({types} if isinstance(types, str) else set(types)) - {"null"} in ({"integer"}, {"number"})
 
 
@@ -268,9 +268,9 @@ def _convert_examples_to_snippets(node: Node) -> None:
         if entries and isinstance(node.get("items"), dict) and not any(map(_is_collection, entries)):
             node["items"] = {"examples": entries, **node["items"]}
         elif not snippets:
-            snippets = [{"label": "example", "body": _to_snippet_body(proposal)} for proposal in nested]
+            snippets = [{"label": "example", "body": _convert_to_snippet_body(proposal)} for proposal in nested]
     if isinstance(node.get("default"), list) and node["default"] and "items" in node and not snippets:
-        snippets = [{"label": "default", "body": _to_snippet_body(node["default"])}]
+        snippets = [{"label": "default", "body": _convert_to_snippet_body(node["default"])}]
     if snippets:
         node["defaultSnippets"] = [_reduce_to_item_snippet(proposal) for proposal in snippets]
 
@@ -287,7 +287,7 @@ def _reduce_to_item_snippet(snippet: Node) -> Node:
 
 
 def _choose_first_type(node: Node) -> str:
-    """Return the JSON type to list first in a node's `type`, which controls completion.
+    """Return the JSON type to list first in a node's `type`, because the first type controls completion.
 
     With `string` first, completion quotes strings. With `null` first, it does not insert `[]`.
     """
@@ -307,12 +307,12 @@ def _hide_from_completion(node: Node, keywords: Sequence[str]) -> Node:
     return {**node, "allOf": [*node.get("allOf", []), inner]} if inner else node
 
 
-def _to_snippet_body(value: Any) -> Any:
+def _convert_to_snippet_body(value: Any) -> Any:
     """Convert a value to a snippet body, quoting and escaping strings where necessary."""
     if isinstance(value, dict):
-        return {key: _to_snippet_body(item) for key, item in value.items()}
+        return {key: _convert_to_snippet_body(item) for key, item in value.items()}
     if isinstance(value, list):
-        return [_to_snippet_body(item) for item in value]
+        return [_convert_to_snippet_body(item) for item in value]
     if not isinstance(value, str) or helm_scalar.is_plain_in_yaml_11(value):
         return value
     return re.sub(r"([\\$}])", r"\\\1", json.dumps(value, ensure_ascii=False))

@@ -67,7 +67,7 @@ def collect_reasons() -> Mapping[KeyPath, Mapping[str, BuildTimeReason | None]]:
     return by_path
 
 
-def _summarize_reasons(file_reasons: Collection[BuildTimeReason | None]) -> str:
+def _find_blocking_reason(file_reasons: Collection[BuildTimeReason | None]) -> str:
     """Return why a value cannot be set at install time, or "" if it can."""
     blocking = [reason for reason in file_reasons if reason is not None and not reason.is_missing]
     if not blocking or None in file_reasons:
@@ -79,7 +79,7 @@ def _summarize_reasons(file_reasons: Collection[BuildTimeReason | None]) -> str:
 def generate_files() -> dict[str, str]:
     """Return the content of each generated file, by its path relative to the project root."""
     reason_by_name = {
-        format_path(path): _summarize_reasons(by_file.values()) for path, by_file in collect_reasons().items()
+        format_path(path): _find_blocking_reason(by_file.values()) for path, by_file in collect_reasons().items()
     }
     allowed_items = "".join(f"- `{name}`\n" for name, reason in reason_by_name.items() if not reason)
     rejected_rows = "".join(f"| `{name}` | {reason} |\n" for name, reason in reason_by_name.items() if reason)

@@ -18,14 +18,14 @@ _TYPE_KEYWORDS = ("$ref", "allOf", "anyOf", "enum", "type")
 _FILLER_WORDS = {"a", "all", "by", "default", "enables", "for", "is", "of", "on", "sets", "setting", "settings", "the"}
 
 
-def find_errors() -> list[str]:
-    """Return a message for every error, with its file and how to fix it."""
+def find_source_errors() -> list[str]:
+    """Return a message for each error in the schema sources, the components and the rules."""
     sources = schema_build.load_sources(bundled_paths.SCHEMA)
     # a schema with unknown definitions cannot be built
     schema_errors = [*lint_references(sources)] or [
         error
-        for release in sources["_consul_versions"]
-        for error in lint_values(schema_build.build_values_schema(sources, release), sources)
+        for consul_version in sources["_consul_versions"]
+        for error in lint_values(schema_build.build_values_schema(sources, consul_version), sources)
     ]
     return [*dict.fromkeys(schema_errors), *lint_components(), *lint_rules()]
 
@@ -54,7 +54,7 @@ def lint_values(root: dict[str, Any], sources: Mapping[str, Any]) -> Iterator[st
         location = f"schema/{leaf.path[0] if leaf.path[0] in sources else '_top'}.yaml: {name}"
         description = leaf.node.get("description", "")
         if not any(keyword in leaf.node for keyword in _TYPE_KEYWORDS):
-            yield f"{location} has no type"
+            yield f"{location} has no type; add `type` or `$ref`"
         if len(description) < _MIN_DESCRIPTION_LENGTH or not description.endswith("."):
             yield f"{location} needs a description of at least {_MIN_DESCRIPTION_LENGTH} characters, ending in a period"
         elif description in name_by_description:
@@ -76,6 +76,7 @@ def _split_words(text: str) -> set[str]:
 def _iter_sections(
     node: Mapping[str, Any], path: tuple[str, ...]
 ) -> Iterator[tuple[tuple[str, ...], Mapping[str, Any]]]:
+    """Recursively yield the path and schema of each section under a node."""
     for key, child in node.get("properties", {}).items():
         if "properties" in child:
             yield (*path, key), child

@@ -22,7 +22,7 @@ _VERSION_PATTERN = r"\d+(?:\.\d+)+"
 
 
 class VulnerabilityRow(NamedTuple):
-    """A vulnerability in one kind of image, as a row of the table."""
+    """A vulnerability in one kind of image, as an entry for `schema/_vulnerabilities.yaml`."""
 
     cve: str
     image: str
@@ -55,7 +55,7 @@ class VulnerabilityRow(NamedTuple):
 
 
 def find_missing_rows(directory: Path, table: Mapping[str, Any]) -> Iterator[VulnerabilityRow]:
-    """Yield a row for each CVE record in `directory` that is missing from the table, newest first."""
+    """Yield an entry for each CVE in `directory` that `schema/_vulnerabilities.yaml` lacks, newest first."""
     known = {*table["vulnerabilities"], *table["omitted"]}
     files = {file.stem: file for file in directory.rglob("CVE-*.json") if file.stem not in known}
     for cve in sorted(files, key=_extract_numbers, reverse=True):
@@ -70,7 +70,7 @@ def find_missing_rows(directory: Path, table: Mapping[str, Any]) -> Iterator[Vul
 
 
 def parse_record(record: Mapping[str, Any]) -> Iterator[VulnerabilityRow]:
-    """Yield one row for each kind of image that a CVE record affects."""
+    """Yield a vulnerability entry for each kind of image that a CVE record affects."""
     cna = record["containers"].get("cna", {})
     products_by_kind: dict[str, list[Mapping[str, Any]]] = {}
     for product in cna.get("affected", ()):
@@ -142,7 +142,7 @@ def _extract_numbers(text: str) -> tuple[int, ...]:
 
 
 def main(arguments: list[str]) -> int:
-    """Print the missing rows. Return 1 if there are any, or 2 if the argument is not a directory of CVE records."""
+    """Print the missing CVEs. Return 1 if there are any, or 2 if the argument is not a directory of CVE records."""
     directory = Path(arguments[0]) if len(arguments) == 1 else None
     if directory is None or next(directory.rglob("CVE-*.json"), None) is None:
         print(

@@ -12,7 +12,7 @@ _NAME = re.compile(
 
 
 def generate_files() -> dict[str, str]:
-    """Return the content of the generated file, by its path relative to the project root.
+    """Return the content of `schema/object_names.json`, keyed by that path.
 
     Templates are named after the kind of their objects. Only the kinds that gateways also have are scanned.
     """

@@ -62,7 +62,7 @@ class SchemaLeaf:
 
 
 def load_sources(directory: Path) -> dict[str, Node]:
-    """Load the source files in a directory, keyed by file name without extension."""
+    """Load the schema's YAML files in a directory, keyed by file name without extension."""
     from ruamel.yaml import YAML
 
     reader = YAML(typ="safe")
@@ -70,52 +70,60 @@ def load_sources(directory: Path) -> dict[str, Node]:
     return {path.stem: reader.load(path) for path in files}
 
 
-def select_for_version(documents: Mapping[str, Node], release: str) -> dict[str, Node]:
+def select_for_version(documents: Mapping[str, Node], consul_version: str) -> dict[str, Node]:
     """Return the schema sources for one Consul version.
 
     Values that the version lacks are dropped, and its image versions replace `{version}`, `{control_plane}` and
     `{dataplane}`. A value with `since: "2.1"` exists from that version on, and one with `until: "2.0"` up to and
     including that version. `before: {"2.0": {default: []}}` overrides keywords for versions before 2.0.
     """
-    row = {"control_plane": documents["_consul_versions"][release]["version"], **documents["_consul_versions"][release]}
+    row = {
+        "control_plane": documents["_consul_versions"][consul_version]["version"],
+        **documents["_consul_versions"][consul_version],
+    }
 
     def is_available(node: Any) -> bool:
-        since, until = (node.get(marker, release) if isinstance(node, dict) else release for marker in _MARKERS)
-        return parse_version_number(since) <= parse_version_number(release) <= parse_version_number(until)
+        since, until = (
+            node.get(marker, consul_version) if isinstance(node, dict) else consul_version for marker in _MARKERS
+        )
+        return parse_version_number(since) <= parse_version_number(consul_version) <= parse_version_number(until)
 
-    def select(node: Any) -> Any:
+    def select_node(node: Any) -> Any:
         if isinstance(node, dict):
             for boundary, overrides in node.get(_BEFORE, {}).items():
-                node = {**node, **(overrides if parse_version_number(release) < parse_version_number(boundary) else {})}
+                node = {
+                    **node,
+                    **(overrides if parse_version_number(consul_version) < parse_version_number(boundary) else {}),
+                }
             return {
-                key: select(item)
+                key: select_node(item)
                 for key, item in node.items()
                 if key not in (*_MARKERS, _BEFORE) and is_available(item)
             }
         if isinstance(node, list):
-            return [select(item) for item in node]
+            return [select_node(item) for item in node]
         if isinstance(node, str):
             for image in ("version", "control_plane", "dataplane"):
                 node = node.replace(f"{{{image}}}", row[image])
         return node
 
     return {
-        name: node if name.startswith("_") and name not in ("_defs", "_top") else select(node)
+        name: node if name.startswith("_") and name not in ("_defs", "_top") else select_node(node)
         for name, node in documents.items()
         if name.startswith("_") or is_available(node)
     }
 
 
-def build_values_schema(documents: Mapping[str, Node], release: str) -> Node:
+def build_values_schema(documents: Mapping[str, Node], consul_version: str) -> Node:
     """Build the JSON Schema (draft-07) of the values for a Consul version. `documents` come from `load_sources`.
 
     Raise `KeyError` if a section or a definition is missing.
     """
-    options = agent_options.select_for_version(documents["_agent"], release)
-    documents = select_for_version(documents, release)
+    options = agent_options.select_for_version(documents["_agent"], consul_version)
+    documents = select_for_version(documents, consul_version)
     definitions = {**documents["_defs"], **agent_options.build_definitions(options)}
-    properties = {key: _build_node(documents[key], definitions) for key in _list_sections(documents)}
-    properties |= {key: _build_node(node, definitions) for key, node in documents["_top"]["properties"].items()}
+    properties = {key: _build_schema_node(documents[key], definitions) for key in _list_sections(documents)}
+    properties |= {key: _build_schema_node(node, definitions) for key, node in documents["_top"]["properties"].items()}
     root: Node = _sort_keywords(
         {
             "$schema": "http://json-schema.org/draft-07/schema#",
@@ -129,7 +137,7 @@ def build_values_schema(documents: Mapping[str, Node], release: str) -> Node:
             },
             "additionalProperties": False,
             "$defs": {
-                name: _strip_copied_annotations(_build_node(_substitute_subject(definitions[name]), definitions))
+                name: _strip_copied_annotations(_build_schema_node(_substitute_subject(definitions[name]), definitions))
                 for name in definitions
             },
         }
@@ -152,7 +160,7 @@ def _list_sections(documents: Mapping[str, Node]) -> list[str]:
     return sorted(known, key=lambda key: (order.index(key) if key in order else len(order), key))
 
 
-def _build_node(source: Node, definitions: Mapping[str, Node]) -> Node:
+def _build_schema_node(source: Node, definitions: Mapping[str, Node]) -> Node:
     """Convert a source node to JSON Schema: resolve references, forbid unknown keys, add defaults and descriptions."""
     node = dict(source)
     if "$ref" in node:
@@ -169,22 +177,22 @@ def _build_node(source: Node, definitions: Mapping[str, Node]) -> Node:
         if isinstance(default, dict) and default:
             unknown = default.keys() - children.keys()
             if unknown:
-                raise KeyError(f"defaults without a description: {sorted(unknown)}")
+                raise KeyError(f"defaults without a description: {sorted(unknown)}; add these keys to `properties`")
             children = {
                 key: {**child, "default": default[key]} if key in default else child for key, child in children.items()
             }
             # the children carry it now
             del node["default"]
-        node["properties"] = {key: _build_node(child, definitions) for key, child in children.items()}
+        node["properties"] = {key: _build_schema_node(child, definitions) for key, child in children.items()}
     for keyword in ("items", "additionalProperties", "propertyNames"):
         if isinstance(node.get(keyword), dict):
-            node[keyword] = _build_node(node[keyword], definitions)
+            node[keyword] = _build_schema_node(node[keyword], definitions)
     if "patternProperties" in node:
         patterns = node["patternProperties"].items()
-        node["patternProperties"] = {pattern: _build_node(child, definitions) for pattern, child in patterns}
+        node["patternProperties"] = {pattern: _build_schema_node(child, definitions) for pattern, child in patterns}
     for keyword in ("anyOf", "oneOf", "allOf"):
         if keyword in node:
-            node[keyword] = [_build_node(item, definitions) for item in node[keyword]]
+            node[keyword] = [_build_schema_node(item, definitions) for item in node[keyword]]
     return _add_description(node, node, definitions)
 
 
@@ -210,14 +218,14 @@ def _substitute_subject(definition: Node, subject: str | None = None) -> Node:
     if subject is None:
         return definition
 
-    def substitute(part: Any) -> Any:
+    def substitute_node(part: Any) -> Any:
         if isinstance(part, dict):
-            return {key: substitute(value) for key, value in part.items() if key != _SUBJECT}
+            return {key: substitute_node(value) for key, value in part.items() if key != _SUBJECT}
         if isinstance(part, list):
-            return [substitute(value) for value in part]
+            return [substitute_node(value) for value in part]
         return part.replace("{subject}", subject) if isinstance(part, str) else part
 
-    result: Node = substitute(definition)
+    result: Node = substitute_node(definition)
     return result
 
 
@@ -240,11 +248,13 @@ def _merge_nodes(base: Node, override: Node) -> Node:
 
 
 def _add_description(node: Node, source: Node, definitions: Mapping[str, Node]) -> Node:
+    """Return `node` with the description of `source` or of the definition that `source` references."""
     text = _find_description(source, definitions)
     return {**node, "description": text} if text else node
 
 
 def _find_description(node: Node, definitions: Mapping[str, Node]) -> str:
+    """Return a node's description on one line, falling back to the referenced definition's description."""
     description = node.get("description")
     if description is None and "$ref" in node:
         description = definitions[node["$ref"].removeprefix(_REF)].get("description")
@@ -324,6 +334,7 @@ def find_unsupported_keywords(shape: Any) -> set[str]:
 
 
 def _format_validation_schema(root: Node) -> str:
+    """Format a schema as compact JSON without annotations. Exit if `fast_validator` lacks one of its keywords."""
     stripped = strip_annotations(root)
     if unsupported := find_unsupported_keywords(stripped):
         sys.exit(
@@ -335,15 +346,15 @@ def _format_validation_schema(root: Node) -> str:
 def iter_leaves(root: Node) -> Iterator[SchemaLeaf]:
     """Yield every value that has a default, in schema order."""
 
-    def walk(node: Node, path: tuple[str, ...]) -> Iterator[SchemaLeaf]:
+    def walk_section(node: Node, path: tuple[str, ...]) -> Iterator[SchemaLeaf]:
         for key, child in node.get("properties", {}).items():
             child_path = (*path, key)
             if "default" in child:
                 yield SchemaLeaf(child_path, child["default"], child)
             else:
-                yield from walk(child, child_path)
+                yield from walk_section(child, child_path)
 
-    yield from walk(root, ())
+    yield from walk_section(root, ())
 
 
 def extract_defaults(root: Node) -> Node:
@@ -394,24 +405,24 @@ def _iter_resolved_nodes(root: Node) -> Iterator[tuple[str, Node]]:
     """Yield the dotted path and resolved schema of each value and section, skipping fields of Kubernetes objects."""
     definitions = root["$defs"]
 
-    def resolve(node: Node) -> Node:
+    def resolve_references(node: Node) -> Node:
         for inner in (*node.get("allOf", ()), *([node] if "$ref" in node else [])):
             if "$ref" in inner:
-                node = {**resolve(definitions[inner["$ref"].removeprefix(_REF)]), **node}
+                node = {**resolve_references(definitions[inner["$ref"].removeprefix(_REF)]), **node}
         return node
 
-    def walk(node: Node, path: str) -> Iterator[tuple[str, Node]]:
-        node = resolve(node)
+    def walk_section(node: Node, path: str) -> Iterator[tuple[str, Node]]:
+        node = resolve_references(node)
         yield path, node
         if "x-holds" in node:
             return
         for key, child in node.get("properties", {}).items():
-            yield from walk(child, f"{path}.{key}" if path else key)
+            yield from walk_section(child, f"{path}.{key}" if path else key)
         if isinstance(node.get("items"), dict):
-            yield from walk(node["items"], f"{path}[]")
+            yield from walk_section(node["items"], f"{path}[]")
 
     for key, node in root["properties"].items():
-        yield from walk(node, key)
+        yield from walk_section(node, key)
 
 
 def render_values_file(root: Node) -> str:
@@ -426,7 +437,7 @@ def render_values_file(root: Node) -> str:
         lines.extend(textwrap.wrap(text, _WIDTH, initial_indent=prefix, subsequent_indent=prefix,
                                    break_long_words=False, break_on_hyphens=False))  # fmt: skip
 
-    def walk(node: Node, depth: int) -> None:
+    def walk_section(node: Node, depth: int) -> None:
         indent = "  " * depth
         for key, child in node["properties"].items():
             if "default" not in child and not any(iter_leaves(child)):
@@ -437,16 +448,16 @@ def render_values_file(root: Node) -> str:
                 text += f" {TEMPLATED_NOTE}"
             append_comment(text, indent)
             if "default" in child:
-                lines.extend(_format_entry(key, child["default"], indent))
+                lines.extend(_format_yaml_entry(key, child["default"], indent))
             else:
                 lines.append(f"{indent}{_format_scalar(key)}:")
-                walk(child, depth + 1)
+                walk_section(child, depth + 1)
 
-    walk(root, 0)
+    walk_section(root, 0)
     return "\n".join(lines) + "\n"
 
 
-def _format_entry(key: str, value: Any, indent: str) -> list[str]:
+def _format_yaml_entry(key: str, value: Any, indent: str) -> list[str]:
     """Format one key and its value as YAML lines. A multiline string becomes a block scalar."""
     if isinstance(value, str) and "\n" in value.rstrip("\n") and value.endswith("\n"):
         block = (f"{indent}  {line}".rstrip() for line in value[:-1].split("\n"))
@@ -482,7 +493,7 @@ def render_reference(root: Node) -> str:
         rows, sections = _split_section(node)
         if rows:
             lines.extend(_TABLE_HEADER)
-            lines.extend(_format_row(f"{path}.{key}", child, definitions) for key, child in rows)
+            lines.extend(_format_value_row(f"{path}.{key}", child, definitions) for key, child in rows)
         for key, child in sections:
             lines.extend(["", f"{'#' * min(level, 5)} {path}.{key}"])
             if child.get("description"):
@@ -492,7 +503,7 @@ def render_reference(root: Node) -> str:
     for key, node in root["properties"].items():
         lines.extend(["", f"## {key}", "", node.get("description", "")])
         if "default" in node:
-            lines.extend([*_TABLE_HEADER, _format_row(key, node, definitions)])
+            lines.extend([*_TABLE_HEADER, _format_value_row(key, node, definitions)])
         add_table(node, key, 3)
     return "\n".join(lines) + "\n"
 
@@ -512,7 +523,8 @@ def _split_section(node: Node) -> tuple[list[tuple[str, Node]], list[tuple[str, 
     return rows, sections
 
 
-def _format_row(path: str, node: Node, definitions: Mapping[str, Node]) -> str:
+def _format_value_row(path: str, node: Node, definitions: Mapping[str, Node]) -> str:
+    """Format a value as a row of the Markdown reference: its key, type, default and description."""
     default = f"`{_format_default(node['default'])}`" if "default" in node else ""
     text = [node.get("description", "")]
     if node.get("x-templated"):
@@ -564,9 +576,9 @@ def generate_files() -> dict[str, str]:
         "schema/build_file.json": _format_validation_schema(build_project_schema(documents)),
     }
     newest = max(documents["_consul_versions"], key=parse_version_number)
-    for release in documents["_consul_versions"]:
-        prefix = "" if release == newest else f"{release}/"
-        root = build_values_schema(documents, release)
+    for consul_version in documents["_consul_versions"]:
+        prefix = "" if consul_version == newest else f"{consul_version}/"
+        root = build_values_schema(documents, consul_version)
         files |= {
             f"schema/{prefix}values.schema.json": _format_json(
                 build_editor_schema(root, documents["_removed"], documents["_words"]["names"])

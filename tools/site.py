@@ -50,7 +50,7 @@ def _rewrite_links(text: str, page: Path, root: Path) -> tuple[str, list[Path]]:
     """Point a page's relative links at their paths in the site. Return the new text and the linked files."""
     linked_files = []
 
-    def rewrite(match: re.Match[str]) -> str:
+    def rewrite_link(match: re.Match[str]) -> str:
         if not match["target"]:
             return match[0]
         file = (page.parent / match["target"]).resolve()
@@ -60,7 +60,7 @@ def _rewrite_links(text: str, page: Path, root: Path) -> tuple[str, list[Path]]:
         target = os.path.relpath(_get_site_path(file, root), _get_site_path(page, root).parent)
         return f"]({Path(target).as_posix()}"
 
-    return _CODE_OR_LINK.sub(rewrite, text), linked_files
+    return _CODE_OR_LINK.sub(rewrite_link, text), linked_files
 
 
 def main() -> None:

@@ -11,10 +11,11 @@ _ESCAPES = {'"': "#quot;", "<": "#lt;", ">": "#gt;", "`": "#96;", "#": "#35;"}
 
 def render_mermaid(topology: Topology) -> str:
     """Return the Mermaid source for a topology."""
-    return "flowchart TB\n" + "".join(f"  {line}\n" for line in _iter_statements(topology))
+    return "flowchart TB\n" + "".join(f"  {line}\n" for line in _iter_mermaid_statements(topology))
 
 
-def _iter_statements(topology: Topology) -> Iterator[str]:
+def _iter_mermaid_statements(topology: Topology) -> Iterator[str]:
+    """Yield a Mermaid statement for each box and each connection."""
     for key, box in topology.boxes.items():
         yield f'{key}["{"<br>".join(map(_escape_label, (box.title, *box.details)))}"]'
     for line in topology.connections:

@@ -72,7 +72,7 @@ def render_svg(new: Topology, old: Topology | None = None, title: str = "Topolog
     columns, used_rows = 3, [_get_grid_cell(change.box.key)[1] for change in changes]
     top, rows = min(used_rows, default=0), 1 + max(used_rows, default=0)
     width = 2 * _MARGIN + columns * _WIDTH + (columns - 1) * _COLUMN_GAP
-    min_y = _locate_corner(0, top)[1] - _MARGIN
+    min_y = _locate_cell_corner(0, top)[1] - _MARGIN
     height = 2 * _MARGIN + (rows - top) * (_HEIGHT + _ROW_GAP) - _ROW_GAP + _LEGEND_HEIGHT
     body = [
         *(shape for line in lines for shape in _draw_arrow(line)),
@@ -107,7 +107,7 @@ def _get_grid_cell(key: str) -> tuple[int, int]:
     return column, row
 
 
-def _locate_corner(column: int, row: int) -> tuple[int, int]:
+def _locate_cell_corner(column: int, row: int) -> tuple[int, int]:
     return _MARGIN + column * (_WIDTH + _COLUMN_GAP), _MARGIN + row * (_HEIGHT + _ROW_GAP)
 
 
@@ -118,7 +118,8 @@ def _escape_and_truncate(text: str, limit: int = 0) -> str:
 
 
 def _draw_box(change: BoxChange) -> str:
-    x, y = _locate_corner(*_get_grid_cell(change.box.key))
+    """Return the SVG group for a box: its outline, its title and up to two lines of details."""
+    x, y = _locate_cell_corner(*_get_grid_cell(change.box.key))
     sign = f"{_SIGNS[change.what]} " if change.what else ""
     texts = [
         f'<text class="title" x="{x + 10}" y="{y + 22}">'
@@ -138,7 +139,7 @@ def _draw_box(change: BoxChange) -> str:
 def _locate_endpoints(line: Connection) -> tuple[tuple[float, float], tuple[float, float]]:
     """Return the points where a line leaves one box and meets the other."""
     (column, row), (to_column, to_row) = _get_grid_cell(line.start), _get_grid_cell(line.end)
-    (x, y), (to_x, to_y) = _locate_corner(column, row), _locate_corner(to_column, to_row)
+    (x, y), (to_x, to_y) = _locate_cell_corner(column, row), _locate_cell_corner(to_column, to_row)
     if row == to_row:
         middle = y + _HEIGHT / 2
         return ((x + _WIDTH, middle), (to_x, middle)) if column < to_column else ((x, middle), (to_x + _WIDTH, middle))
@@ -149,6 +150,7 @@ def _locate_endpoints(line: Connection) -> tuple[tuple[float, float], tuple[floa
 
 
 def _draw_arrow(line: Connection) -> Iterator[str]:
+    """Yield the SVG paths for a connection's line and arrowhead."""
     (x, y), (to_x, to_y) = _locate_endpoints(line)
     length = ((to_x - x) ** 2 + (to_y - y) ** 2) ** 0.5
     unit_x, unit_y = (to_x - x) / length, (to_y - y) / length
@@ -171,6 +173,7 @@ def _draw_port_label(line: Connection) -> str:
 
 
 def _draw_legend(y: int, changes: Sequence[BoxChange]) -> str:
+    """Return the SVG legend that explains the line styles and the change symbols in use."""
     signs = [f"{_SIGNS[status]} {status}" for status in _SIGNS if any(change.what == status for change in changes)]
     caption = "; ".join(filter(None, ("numbers are ports", ", ".join(signs))))
     return (

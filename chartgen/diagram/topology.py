@@ -65,7 +65,7 @@ def derive_topology(objects: Objects) -> Topology:
         else:
             details = (_describe_pod_count(box_workloads),) if box_workloads else None
         if details is not None:
-            boxes[key], ports[key] = Box(key, details), [*_iter_ports(box_workloads)]
+            boxes[key], ports[key] = Box(key, details), [*_iter_container_ports(box_workloads)]
     env = _find_server_environment(objects)
     if "server" in boxes and not ports["server"]:
         # external servers: the ports are in the components' environment; client agents use fixed ports
@@ -79,7 +79,7 @@ def derive_topology(objects: Objects) -> Topology:
 
 
 def find_box_workloads(objects: Objects, key: str) -> list[Mapping[str, Any]]:
-    """Return the workloads that belong to a box."""
+    """Return the workloads whose `component` label matches the diagram box `key`."""
     return [
         manifest
         for manifest in objects
@@ -107,6 +107,7 @@ def _describe_pod_count(box_workloads: Objects) -> str:
 
 
 def _describe_servers(server_workloads: Objects, objects: Objects) -> tuple[str, ...] | None:
+    """Return a line on the servers' size and a line on their security features, or None if no servers are used."""
     running, env = read_servers(objects), _find_server_environment(objects)
     if running is not None and server_workloads:
         pvc_templates = list_child_maps(get_map(server_workloads[0], "spec"), "volumeClaimTemplates")
@@ -117,7 +118,10 @@ def _describe_servers(server_workloads: Objects, objects: Objects) -> tuple[str,
         )
         size = _describe_pod_count(server_workloads) + (f", {storage} each" if storage else "")
         has_acls = bool(get_map(running.configuration, "acl").get("enabled"))
-        has_tls, has_gossip_key = "https" in dict(_iter_ports(server_workloads)), bool(running.agents[0].gossip_key)
+        has_tls, has_gossip_key = (
+            "https" in dict(_iter_container_ports(server_workloads)),
+            bool(running.agents[0].gossip_key),
+        )
     elif "CONSUL_ADDRESSES" in env:
         size = f"external: {env['CONSUL_ADDRESSES']}"
         has_acls, has_gossip_key = "CONSUL_LOGIN_AUTH_METHOD" in env, False
@@ -143,6 +147,7 @@ def _find_server_environment(objects: Objects) -> dict[str, str]:
 
 
 def _describe_mesh(objects: Objects) -> tuple[str, ...] | None:
+    """Return how sidecars are injected (by default or by annotation), or None if there is no injector."""
     injectors = find_box_workloads(objects, "connect-injector")
     if not injectors:
         return None
@@ -152,16 +157,17 @@ def _describe_mesh(objects: Objects) -> tuple[str, ...] | None:
 def _make_service_describer(suffix: str) -> Callable[[Objects], tuple[str, ...] | None]:
     """Return a function that describes the type of the Service whose name ends with `suffix`."""
 
-    def describe(objects: Objects) -> tuple[str, ...] | None:
+    def describe_service(objects: Objects) -> tuple[str, ...] | None:
         for manifest in objects:
             if manifest["kind"] == "Service" and str(manifest["metadata"]["name"]).endswith(suffix):
                 return (f"{get_map(manifest, 'spec').get('type') or 'ClusterIP'} Service",)
         return None
 
-    return describe
+    return describe_service
 
 
 def _describe_monitoring(objects: Objects) -> tuple[str, ...] | None:
+    """Return the name of the monitoring system that collects metrics, or None if there is none."""
     if any(manifest["kind"] == "PodMonitor" for manifest in objects):
         return ("Prometheus Operator",)
     annotations = "".join(map(str, find_box_workloads(objects, "server")))
@@ -170,6 +176,7 @@ def _describe_monitoring(objects: Objects) -> tuple[str, ...] | None:
 
 
 def _describe_datacenters(objects: Objects) -> tuple[str, ...] | None:
+    """Return whether other datacenters are federated or peered, or None if there is no mesh gateway."""
     if not find_box_workloads(objects, "mesh-gateway"):
         return None
     running = read_servers(objects)
@@ -178,6 +185,7 @@ def _describe_datacenters(objects: Objects) -> tuple[str, ...] | None:
 
 
 def _make_presence_describer(key: str) -> Callable[[Objects], tuple[str, ...] | None]:
+    """Return a function that shows a box, without details, only if the component `key` has workloads."""
     return lambda objects: () if find_box_workloads(objects, key) else None
 
 
@@ -196,7 +204,8 @@ _DESCRIBERS: Mapping[str, Callable[[Objects], tuple[str, ...] | None]] = {
 # ---------------------------------------------------------------- lines
 
 
-def _iter_ports(box_workloads: Objects) -> Iterator[tuple[str, int]]:
+def _iter_container_ports(box_workloads: Objects) -> Iterator[tuple[str, int]]:
+    """Yield the name and number of each container port of the workloads."""
     for workload in box_workloads:
         for container in list_child_maps(get_pod_spec(workload), "containers"):
             for port in list_child_maps(container, "ports"):
@@ -206,6 +215,7 @@ def _iter_ports(box_workloads: Objects) -> Iterator[tuple[str, int]]:
 
 
 def _iter_connections(ports: Mapping[str, Sequence[tuple[str, int]]]) -> Iterator[Connection]:
+    """Yield the connections between the boxes in `ports`, which maps each box to its named ports."""
     has_tls = any("https" in dict(ports.get(key, ())) for key in ("server", "client"))
     for row in bundle.load_table("diagram")["lines"]:
         start, end = row["from"], row["to"]

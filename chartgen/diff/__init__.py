@@ -111,7 +111,7 @@ def compare_states(old: ReleaseState, new: ReleaseState, target: Target) -> tupl
 
 
 def compare_objects(old: ReleaseState, new: ReleaseState, target: Target) -> tuple[Change, ...]:
-    """Compare the objects of two states without looking for causes."""
+    """Compare the objects of two states without finding the values that cause the changes."""
     old_objects, new_objects = (
         _select_comparable_objects(old, new, target),
         _select_comparable_objects(new, old, target),
@@ -173,7 +173,7 @@ def list_state_paths(text: str) -> list[str]:
 
 
 def inspect_state(text: str) -> list[TargetCandidate]:
-    """Return the target candidates from a state's chart, manifests or stored baseline.
+    """Return the release name, namespace and Consul version found in a state's chart, manifests or baseline.
 
     An unreadable state has no candidates; `load_states` reports the error.
     """
@@ -194,6 +194,7 @@ def inspect_state(text: str) -> list[TargetCandidate]:
 # both states are inspected before either is read
 @lru_cache(maxsize=2)
 def _parse_manifests(name: str, data: bytes) -> tuple[Mapping[str, Any], ...]:
+    """Parse a file into objects without their cluster-set fields. A file that is not a manifest has no objects."""
     return tuple(map(manifest_reader.strip_cluster_fields, manifest_reader.parse_if_manifests(name, data)))
 
 

@@ -33,7 +33,7 @@ def complete_advice(
     completed: list[Advice] = []
     for item in sort_by_severity(advice):
         # A runbook upgrades from the values that it is given, so it would undo an earlier procedure.
-        earlier = next((other.about for other in completed if _requires_separate_upgrade(other)), "")
+        earlier = next((other.about for other in completed if _is_separate_upgrade_required(other)), "")
         steps = [_complete_step(step, old, new, earlier) for step in item.steps]
         if consul_change is not None and any(step.edits for step in steps):
             steps.insert(0, _create_version_reminder(consul_change.old))
@@ -42,19 +42,21 @@ def complete_advice(
 
 
 def _create_version_reminder(version: str) -> Step:
+    """Create a step that tells the user to stay on the running Consul version during a procedure."""
     is_supported = consul_versions.find_minor_version(version) is not None
-    chart = f"charts built with --consul {version}" if is_supported else "the official chart version that runs now"
+    chart = f"charts built with --consul {version}" if is_supported else "the installed version of the official chart"
     return Step(
         f"Stay on Consul {version} during these steps: use {chart}, with the current images. "
         "Change the Consul version in a separate upgrade."
     )
 
 
-def _requires_separate_upgrade(advice: Advice) -> bool:
+def _is_separate_upgrade_required(advice: Advice) -> bool:
     return advice.consequence in HARMFUL_CONSEQUENCES or any(step.edits or step.runbook for step in advice.steps)
 
 
 def _complete_step(step: Step, old: ReleaseState, new: ReleaseState, earlier: str) -> Step:
+    """Fill in a step's values and runbook command. `earlier` is the subject of a change that must come first."""
     resolved = {edit.key: edit for original in step.edits for edit in _expand_copy_edit(original, old, new)}
     if not step.runbook:
         return replace(step, edits=tuple(resolved.values()))
@@ -90,6 +92,7 @@ def _expand_copy_edit(edit: ValueEdit, old: ReleaseState, new: ReleaseState) -> 
 
 
 def _add_runbook_command(step: Step, edits: Sequence[ValueEdit], old: ReleaseState, new: ReleaseState) -> Step:
+    """Return the step with a `chartgen runbook` command for the running values and `edits`."""
     release, namespace = old.target.printed_release, old.target.printed_namespace
     commands, text, options = [], step.text, old.input_options
     if options is None:
@@ -99,7 +102,7 @@ def _add_runbook_command(step: Step, edits: Sequence[ValueEdit], old: ReleaseSta
         text = f"{text.removesuffix(':')}. {_BASELINE_REMINDER}:"
     build_options = _list_build_options(old, new)
     if old.flags is None:
-        reminder = "Check that this command has the --late, --mirror, --digests and --patches of the running chart:"
+        reminder = "Check that this command has the running chart's --late, --mirror, --digests and --patches flags:"
         text = f"{text.removesuffix(':')}. {reminder}"
     elif missing := [flag for flag in _BUILD_FLAGS if flag in old.flag_arguments and flag not in build_options]:
         text = f"{text.removesuffix(':')}. Add the running chart's {' and '.join(missing)} to this command:"
@@ -113,7 +116,7 @@ def _add_runbook_command(step: Step, edits: Sequence[ValueEdit], old: ReleaseSta
 
 
 def _list_build_options(old: ReleaseState, new: ReleaseState) -> tuple[str, ...]:
-    """Return the options that rebuild the running chart, as far as they are known."""
+    """Return the known --late, --mirror, --digests and --patches options of the running chart."""
     if old.flags is None:
         # manifests do not record how they were built
         return new.build_options

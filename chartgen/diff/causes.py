@@ -54,11 +54,12 @@ def attribute_changes(
     """
     if not changes:
         return ()
-    results = _run_trials(old, new, target)
+    results = _run_trial_renders(old, new, target)
     return tuple(_attach_causes(change, results, old, new) for change in changes)
 
 
 def _attach_causes(change: Change, results: _TrialResults, old: ReleaseState, new: ReleaseState) -> Change:
+    """Return the change with causes attached to each changed field, or to the added or removed object."""
     key = get_identity(change.new or change.old or {})
     marks = [state.marks.get(key, ()) for state in (new, old)]
     read_paths = results.documents[key].reads if key in results.documents else ()
@@ -67,7 +68,9 @@ def _attach_causes(change: Change, results: _TrialResults, old: ReleaseState, ne
     ]
 
     def find_causes(path: KeyPath, indexed_path: KeyPath) -> tuple[Cause, ...]:
-        value_causes = [cause for cause, changed in results.effects.items() if _is_affected(path, changed.get(key, ()))]
+        value_causes = [
+            cause for cause, changed in results.effects.items() if _is_path_affected(path, changed.get(key, ()))
+        ]
         if not value_causes and not any(paths_overlap(mark.path, indexed_path) for mark in chain(*marks)):
             # no single value causes the difference, so several may do so together
             value_causes = candidates
@@ -76,13 +79,13 @@ def _attach_causes(change: Change, results: _TrialResults, old: ReleaseState, ne
     if change.what != "changed":
         return replace(change, causes=find_causes(_WHOLE_OBJECT, _WHOLE_OBJECT))
     fields = [
-        replace(field, causes=find_causes(field.path, _resolve_indexes(field, change))) for field in change.fields
+        replace(field, causes=find_causes(field.path, _resolve_list_indexes(field, change))) for field in change.fields
     ]
     return replace(change, fields=tuple(fields))
 
 
-def _is_affected(path: KeyPath, changed: Iterable[KeyPath]) -> bool:
-    """Return whether a field, or the whole object, is among the paths that a trial changes."""
+def _is_path_affected(path: KeyPath, changed: Iterable[KeyPath]) -> bool:
+    """Return whether `path` overlaps a path in `changed`. The empty path, for a whole object, matches only itself."""
     return any(paths_overlap(path, other) if path and other else path == other for other in changed)
 
 
@@ -106,7 +109,7 @@ def _find_transform_causes(
     )
 
 
-def _resolve_indexes(field: FieldChange, change: Change) -> KeyPath:
+def _resolve_list_indexes(field: FieldChange, change: Change) -> KeyPath:
     """Return the path of a field with list indexes in place of item names."""
     node: Any = change.new or change.old
     path: list[str | int] = []
@@ -119,7 +122,8 @@ def _resolve_indexes(field: FieldChange, change: Change) -> KeyPath:
     return tuple(path)
 
 
-def _run_trials(old: ReleaseState, new: ReleaseState, target: Target) -> _TrialResults:
+def _run_trial_renders(old: ReleaseState, new: ReleaseState, target: Target) -> _TrialResults:
+    """Render the new values with each changed value reverted in turn, and record the fields that change."""
     if new.flags is None or new.values is None:
         return _TrialResults()
     version, old_version = (state.flag_arguments.get(_KUBE_VERSION) for state in (new, old))
@@ -181,7 +185,7 @@ def _diff_trials(before: ProbeRender, after: ProbeRender) -> dict[ObjectIdentity
 
 def _locate_cause(path: KeyPath, old: ReleaseState, new: ReleaseState) -> Cause:
     """Create the cause for a value, with the location that sets the value. The new state is searched first."""
-    for sources in (_list_sources(new, old), _list_sources(old, new)):
+    for sources in (_list_value_sources(new, old), _list_value_sources(old, new)):
         origin = values.find_origin(path, sources)
         if origin is not None:
             return Cause(path, str(origin), origin.span)
@@ -191,7 +195,7 @@ def _locate_cause(path: KeyPath, old: ReleaseState, new: ReleaseState) -> Cause:
     return Cause(path, "default")
 
 
-def _list_sources(state: ReleaseState, other: ReleaseState) -> tuple[Source, ...]:
+def _list_value_sources(state: ReleaseState, other: ReleaseState) -> tuple[Source, ...]:
     """Return the sources of a state's values. Image flags are included only if they differ between the states."""
     if all(state.flag_arguments.get(flag) == other.flag_arguments.get(flag) for flag in IMAGE_FLAGS):
         return state.sources

@@ -79,7 +79,7 @@ def load_chart_state(
 
 
 def inspect_chart_path(path: str) -> TargetCandidate:
-    """Return the target candidate of the chart in a directory or archive. Raise `Rejected` if it is not a chart."""
+    """Return the target, such as the Consul version, recorded in a chart. Raise `Rejected` if `path` is not a chart."""
     chart_yaml = reader.read_chart_files(Path(path))[_CHART]
     return metadata.inspect_chart(source.read_text(chart_yaml, f"{path}/{_CHART}").data)
 
@@ -98,7 +98,7 @@ def render_baseline(path: str, release: str | None, namespace: str | None) -> Ba
         reader.read_chart_files(Path(path))
         reject(
             "baseline-without-release",
-            f"{path} is a chart, so it has no Helm release name or namespace",
+            f"{path} is a chart, which does not record a Helm release name or namespace",
             path,
             hint="pass --release and --namespace, or use the output of `helm get manifest` instead",
         )
@@ -199,6 +199,7 @@ def _add_build_details(
 
 
 def _render_with_helm(path: str, values: Mapping[str, Any], target: Target) -> list[Mapping[str, Any]]:
+    """Render a chart's objects with Helm's engine. Raise `Rejected` if the engine is missing or fails."""
     try:
         import helm_python
         from helm_python import _native

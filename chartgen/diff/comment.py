@@ -33,7 +33,7 @@ def format_comment(difference: UpgradeDiff, *, spelling: bool = False, findings:
     Rows and details that exceed GitHub's comment size limit are omitted, with a notice.
     """
     result, *notes = summarize_diff(difference, spelling=spelling)
-    title = f"### {_escape_text(difference.old)} → {_escape_text(difference.new)}"
+    title = f"### {_escape_comment_text(difference.old)} → {_escape_comment_text(difference.new)}"
     head = [title, "", *format_problem_lines(findings), f"**{result}**", *map(format_sentence, notes), ""]
     for advice in sort_by_severity(difference.advice):
         label = advice.label or CONSEQUENCE_LABELS[advice.consequence]
@@ -41,11 +41,11 @@ def format_comment(difference: UpgradeDiff, *, spelling: bool = False, findings:
         head += [line for number, step in enumerate(advice.steps, 1) for line in _format_step(number, step)]
         head += ["", f"<sub>{advice.source}</sub>", ""]
     impacts = sort_by_severity(difference.select_visible_impacts(spelling=spelling))
-    details = [_format_details(impact, spelling) for impact in impacts if impact.change.what == "changed"]
+    details = [_format_impact_details(impact, spelling) for impact in impacts if impact.change.what == "changed"]
     remaining = MAX_COMMENT_LENGTH - len("\n".join(head))
     omitted = []
     if impacts:
-        table = [_format_row(impact) for impact in impacts]
+        table = [_format_impact_row(impact) for impact in impacts]
         rows = _select_fitting_blocks(table, remaining)
         if len(rows) < len(table):
             omitted.append(format_object_count(len(table) - len(rows)))
@@ -88,7 +88,8 @@ def format_sentence(text: str) -> str:
     pieces = _CODE_SPAN.split(truncate(text, _MAX_SENTENCE_LENGTH).replace("\n", " "))
     # a code span that touches the previous one would merge with it, and expose its content
     return "".join(
-        format_code_span(piece) if index % 2 else _escape_text(piece) or " " for index, piece in enumerate(pieces)
+        format_code_span(piece) if index % 2 else _escape_comment_text(piece) or " "
+        for index, piece in enumerate(pieces)
     ).strip()
 
 
@@ -102,7 +103,8 @@ def truncate(text: str, length: int) -> str:
     return text if len(text) <= length else f"{text[: length - 1]}…"
 
 
-def _escape_text(text: str) -> str:
+def _escape_comment_text(text: str) -> str:
+    """Escape Markdown, HTML entities and @mentions in a string."""
     escaped = escape_markdown(text.replace("\\", "\\\\").replace("&", "&amp;"))
     # a zero-width space keeps GitHub and GitLab from notifying a user
     return re.sub(r"(?<![A-Za-z0-9])@(?=\w)", "@&#8203;", escaped)
@@ -118,13 +120,14 @@ def _format_step(number: int, step: Step) -> Iterator[str]:
     yield from (" " * len(f"{number}. ") + line for line in details)
 
 
-def _format_row(impact: Impact) -> str:
+def _format_impact_row(impact: Impact) -> str:
+    """Format a changed object as a Markdown table row with its impact and causes."""
     change = impact.change
     field_causes = dict.fromkeys(cause for field in change.fields if field.changes_behavior for cause in field.causes)
-    causes = _escape_text(format_causes(change.causes or field_causes))
+    causes = _escape_comment_text(format_causes(change.causes or field_causes))
     reason = format_cell(impact.effects[0].reason)
     outcome = f"**{CONSEQUENCE_LABELS[impact.consequence]}**" + (f": {reason}" if reason else "")
-    return f"| {change.what} | {_escape_text(change.title)} | {outcome} | {causes} |"
+    return f"| {change.what} | {_escape_comment_text(change.title)} | {outcome} | {causes} |"
 
 
 def _select_fitting_blocks(blocks: Iterable[str], remaining: int) -> list[str]:
@@ -137,7 +140,8 @@ def _select_fitting_blocks(blocks: Iterable[str], remaining: int) -> list[str]:
     return fitting
 
 
-def _format_details(impact: Impact, spelling: bool) -> str:
+def _format_impact_details(impact: Impact, spelling: bool) -> str:
+    """Format an object's workarounds and field diffs as a collapsible `<details>` block."""
     change = impact.change
     label = CONSEQUENCE_LABELS[impact.consequence]
     title = f"<details><summary>{escape(replace_nonprintable(change.title))}: {label}</summary>"

@@ -38,7 +38,7 @@ def find_consul_change(changes: Sequence[Change], old: ReleaseState, new: Releas
 
 
 def check_chart_version(changes: Sequence[Change], old: ReleaseState, new: ReleaseState) -> Iterator[Advice]:
-    """Report a change of the chart's Consul version that is unsafe.
+    """Report an unsafe change of the Consul version that the chart was built for.
 
     The change is unsafe if it skips a required version, or if the control plane image stays pinned to the old version.
     """
@@ -70,10 +70,11 @@ def check_chart_version(changes: Sequence[Change], old: ReleaseState, new: Relea
 
 
 def _find_chart_change(changes: Sequence[Change], old: ReleaseState, new: ReleaseState) -> ConsulChange | None:
+    """Return the change of the Consul version that the chart was built for, or None if there is no sign of a change."""
     # Manifests do not record their chart's Consul version, and their images may be pinned to another one.
     if "manifests" in (old.kind, new.kind) and not any(map(_is_typical_of_new_version, changes)):
         return None
-    return _find_version_change(_get_chart_version(old), _get_chart_version(new))
+    return _find_version_change(_find_chart_consul_version(old), _find_chart_consul_version(new))
 
 
 def _is_typical_of_new_version(change: Change) -> bool:
@@ -84,7 +85,8 @@ def _is_typical_of_new_version(change: Change) -> bool:
     return has_new_command and find_control_plane_version([change.new or {}]) is not None
 
 
-def _get_chart_version(state: ReleaseState) -> str | None:
+def _find_chart_consul_version(state: ReleaseState) -> str | None:
+    """Return the Consul version that a state's chart was built for, falling back to the version of its images."""
     if state.kind == "values" or (state.kind == "chart" and state.target.is_known("consul")):
         return state.target.consul
     return find_control_plane_version(state.objects) or _find_server_version(state)

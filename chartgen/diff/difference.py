@@ -42,7 +42,7 @@ _MAX_LINES = 60
 
 @dataclass(frozen=True, slots=True)
 class UpgradeDiff:
-    """The result of a comparison.
+    """The differences between two states of a Helm release, and the impact of upgrading.
 
     It holds the names of both states, the impact on Kubernetes, the advice for Consul, the required chart version bump,
     and the build flags that differ.
@@ -105,6 +105,7 @@ def summarize_diff(difference: UpgradeDiff, *, spelling: bool = False) -> list[s
 
 
 def _explain_placeholders(difference: UpgradeDiff) -> str:
+    """Return a note about the release name and namespace placeholders in the suggested commands, or ""."""
     target = difference.impacts[0].change.placeholders.target if difference.impacts else None
     steps = (step for advice in difference.advice for step in advice.steps)
     effects = (effect for impact in difference.impacts for effect in impact.effects)
@@ -113,7 +114,7 @@ def _explain_placeholders(difference: UpgradeDiff) -> str:
 
 
 def group_version_steps(advice: Sequence[Advice]) -> Iterator[tuple[str, list[Step]]]:
-    """Yield a title and the steps for each phase of the change to each Consul version."""
+    """Yield the steps before and after the upgrade to each Consul version, and before its rollback, with titles."""
     for version in dict.fromkeys(item.consul_version for item in advice if item.consul_version):
         rows = [item for item in advice if item.consul_version == version]
         phases = {
@@ -149,6 +150,7 @@ def _format_headline(difference: UpgradeDiff, shown: Sequence[Impact]) -> str:
 
 
 def _format_flag_change(flag: FlagChange) -> str:
+    """Format a changed build flag, such as `--lenient no → yes`."""
     if not flag.old and not flag.new:
         return f"{flag.name} {'no → yes' if flag.old is None else 'yes → no'}"
     old, new = (" ".join(map(abbreviate_digest, value.split())) if value is not None else "none" for value in flag[1:])
@@ -202,6 +204,7 @@ def serialize_diff(difference: UpgradeDiff) -> dict[str, Any]:
 
 
 def _serialize_advice(advice: Advice) -> dict[str, Any]:
+    """Convert advice to an item of `consul` in the JSON output."""
     return {
         **{key: getattr(advice, key) for key in ("consequence", "about", "reason")},
         "steps": [str(step) for step in advice.steps],
@@ -211,6 +214,7 @@ def _serialize_advice(advice: Advice) -> dict[str, Any]:
 
 
 def _serialize_impact(impact: Impact) -> dict[str, Any]:
+    """Convert a changed object, with its effects and fields, to an item of `changes` in the JSON output."""
     change = impact.change
     return {
         **{key: getattr(change, key) for key in ("what", "kind", "namespace", "name", "weight")},

@@ -38,7 +38,8 @@ def check_comparable(state: ReleaseState, paths: Sequence[str]) -> Iterator[Find
     if empty or not state.objects:
         name = files.get_display_name(empty[0]) if empty else state.name
         hint = (
-            "check the command that produced it; for the defaults, pass `{}`; for a first installation, omit --fail-on"
+            "check the command that produced this input. To compare with the defaults, pass `{}`. "
+            "For a first installation, omit --fail-on"
         )
         yield Finding("cannot-compare", f"cannot compare: {name} is empty", hint=hint)
     if any(finding.code == "old-values-wrong" for finding in state.findings):
@@ -61,6 +62,7 @@ def report_old_error(error: Finding, since: str) -> Finding:
 
 
 def _is_blank_file(path: str) -> bool:
+    """Return whether a file contains only comments, YAML document markers or null."""
     if charts.is_chart_path(path):
         return False
     data = files.read_input(path)

@@ -87,10 +87,11 @@ def group_charts(charts: Sequence[ChartChange]) -> list[list[ChartChange]]:
     groups: dict[Any, list[ChartChange]] = {}
     for chart in charts:
         groups.setdefault((chart.what, chart.outcome, chart.version, chart.changed_values), []).append(chart)
-    return sorted(groups.values(), key=lambda group: (_rank_by_severity(group[0]), -len(group)))
+    return sorted(groups.values(), key=lambda group: (_get_severity_rank(group[0]), -len(group)))
 
 
-def _rank_by_severity(chart: ChartChange) -> int:
+def _get_severity_rank(chart: ChartChange) -> int:
+    """Return a sort key that puts charts with errors first, then incomparable charts, then the rest by consequence."""
     return {"wrong": -2, "unknown": -1}.get(chart.what, CONSEQUENCES.index(chart.consequence))
 
 

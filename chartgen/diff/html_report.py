@@ -41,7 +41,7 @@ def render_report(new: ReleaseState, difference: UpgradeDiff | None = None, old:
     subtitle = f"Consul {consul_versions.get_current_version().version} on Kubernetes" + (
         f", datacenter {datacenter}" if datacenter else ""
     )
-    report = _load_template().render(
+    report = _load_report_template().render(
         title=replace_nonprintable(title),
         subtitle=subtitle,
         diagram=Markup(render_svg(new_topology, old_topology)),
@@ -56,7 +56,7 @@ def render_report(new: ReleaseState, difference: UpgradeDiff | None = None, old:
 
 
 @cache
-def _load_template() -> Template:
+def _load_report_template() -> Template:
     directory = bundled_paths.TEMPLATES / "_page"
     environment = Environment(loader=FileSystemLoader(directory), autoescape=True, trim_blocks=True, lstrip_blocks=True)
     return environment.get_template("page.html.j2")
@@ -96,6 +96,7 @@ def _build_upgrade_context(difference: UpgradeDiff) -> dict[str, Any]:
 
 
 def _build_finding_row(finding: Finding) -> Row:
+    """Return a finding's table cells: its severity and message, its location and its hint."""
     span = finding.spans[0] if finding.spans else None
     location = f"{span.source}:{span.line}" if span is not None and span.line else format_path(finding.path)
     return (
@@ -133,11 +134,11 @@ def _iter_workload_rows(state: ReleaseState) -> Iterator[Row]:
                 label,
                 str(size if size is not None else "autoscaled"),
                 "\n".join(image_labels),
-                "\n".join(_iter_requirements(data)),
+                "\n".join(_iter_pod_requirements(data)),
             )
 
 
-def _iter_requirements(workload: Mapping[str, Any]) -> Iterator[str]:
+def _iter_pod_requirements(workload: Mapping[str, Any]) -> Iterator[str]:
     """Yield the resources, volumes, host access and privileges that a workload's pods require."""
     pod = get_pod_spec(workload)
     containers = list_child_maps(pod, "containers")

@@ -52,10 +52,10 @@ def format_diff(
     paint = make_painter(use_color)
     result, *notes = summarize_diff(difference, spelling=spelling)
     impacts = sort_by_severity(difference.select_visible_impacts(spelling=spelling))
-    detailed = [impact for impact in impacts if details or _is_selected(impact.change, objects)]
+    detailed = [impact for impact in impacts if details or _is_object_selected(impact.change, objects)]
     brief = [impact for impact in impacts if impact not in detailed]
     if any(impact.change.what == "changed" for impact in brief):
-        notes.insert(0, "Use -v to show the changed fields, or --object NAME to show them for one object.")
+        notes.insert(0, "Use -v to show the changed fields, or --object NAME to show the fields of one object.")
     blocks = [
         [paint(result, "1"), *_format_highlights(impacts, paint)],
         *(
@@ -64,14 +64,14 @@ def format_diff(
             if details or not advice.consul_version
         ),
         *([] if details else _format_version_steps(difference.advice, paint)),
-        [*_format_rows(brief, paint)],
-        *([*_format_object(impact, spelling, paint, width)] for impact in detailed),
+        [*_format_object_rows(brief, paint)],
+        *([*_format_object_details(impact, spelling, paint, width)] for impact in detailed),
         notes,
     ]
     return "\n\n".join("\n".join(lines) for lines in blocks if lines) + "\n"
 
 
-def _is_selected(change: Change, names: Collection[str]) -> bool:
+def _is_object_selected(change: Change, names: Collection[str]) -> bool:
     """Return whether one of the names or globs matches the changed object, with or without its kind."""
     object_names = (change.title.lower(), change.name.lower())
     return any(fnmatchcase(candidate, name.lower()) for name in names for candidate in object_names)
@@ -85,7 +85,7 @@ def _format_highlights(impacts: Sequence[Impact], paint: Paint) -> Iterator[str]
         yield from _format_workaround(impact.effects[0], "    ", paint)
     if len(harmful) > _MAX_HARMS:
         count = len(harmful) - _MAX_HARMS
-        yield f"  {paint('!', '31;1')} {count} more, marked below; each needs its own workaround, which -v shows"
+        yield f"  {paint('!', '31;1')} {count} more, marked below; use -v to show the workaround for each object"
     # the sentence about a restart includes these effects
     warnings = [
         f"{impact.change.title}: {effect.reason}"
@@ -94,7 +94,7 @@ def _format_highlights(impacts: Sequence[Impact], paint: Paint) -> Iterator[str]
         if effect.needs_operator and impact.consequence in ("reloads", "nothing")
     ]
     if len(warnings) > _MAX_WARNINGS:
-        warnings[_MAX_WARNINGS:] = [f"{len(warnings) - _MAX_WARNINGS} more; use -v to show them"]
+        warnings[_MAX_WARNINGS:] = [f"{len(warnings) - _MAX_WARNINGS} more; use -v to show all warnings"]
     yield from (f"  {paint('!', _COLORS['restarts'])} {warning}" for warning in warnings)
     # the servers come first
     restarted = sorted(
@@ -108,6 +108,7 @@ def _format_highlights(impacts: Sequence[Impact], paint: Paint) -> Iterator[str]
 
 
 def _format_advice(advice: Advice, paint: Paint, details: bool) -> Iterator[str]:
+    """Yield the subject, reason and numbered steps of advice. `details` adds the documentation source."""
     label = paint(advice.label or CONSEQUENCE_LABELS[advice.consequence], _COLORS[advice.consequence])
     yield f"{paint(advice.about, '1')}: {label}"
     yield f"  {replace_nonprintable(advice.reason)}"
@@ -118,6 +119,7 @@ def _format_advice(advice: Advice, paint: Paint, details: bool) -> Iterator[str]
 
 
 def _format_version_steps(advice: Sequence[Advice], paint: Paint) -> Iterator[list[str]]:
+    """Yield a titled block of lines for the steps before or after each Consul version change."""
     for title, steps in group_version_steps(advice):
         yield [paint(title, "1"), *(line for step in steps for line in _format_step(step, "  ", "-", paint))]
 
@@ -131,12 +133,14 @@ def _format_step(step: Step, indent: str, marker: str, paint: Paint) -> Iterator
 
 
 def _format_workaround(effect: Effect, indent: str, paint: Paint) -> Iterator[str]:
+    """Yield the lines of an effect's workaround and its commands, if the effect has a workaround."""
     if effect.workaround:
         yield f"{indent}{paint('workaround:', '36')} {effect.workaround}{':' if effect.commands else ''}"
         yield from (f"{indent}  {replace_nonprintable(command)}" for command in effect.commands)
 
 
-def _format_rows(impacts: Sequence[Impact], paint: Paint) -> Iterator[str]:
+def _format_object_rows(impacts: Sequence[Impact], paint: Paint) -> Iterator[str]:
+    """Yield one aligned line for each changed object, with its consequence and causes."""
     titles = [f"{_SIGNS[impact.change.what]} {impact.change.title}" for impact in impacts]
     width = min(max(map(len, titles), default=0), _MAX_TITLE)
     label_width = max(map(len, CONSEQUENCE_LABELS.values()))
@@ -158,7 +162,8 @@ def _format_causes(causes: Iterable[Cause], paint: Paint) -> str:
     return paint(f"  # {text}", "2") if text else ""
 
 
-def _format_object(impact: Impact, spelling: bool, paint: Paint, width: int) -> Iterator[str]:
+def _format_object_details(impact: Impact, spelling: bool, paint: Paint, width: int) -> Iterator[str]:
+    """Yield the detailed view of a changed object: its effects, workarounds and changed fields."""
     change = impact.change
     title = paint(f"{_SIGNS[change.what]} {change.title}", _SIGN_COLORS[change.what] + ";1")
     namespace = f" in {change.namespace}" if change.namespace else ""
@@ -174,7 +179,7 @@ def _format_object(impact: Impact, spelling: bool, paint: Paint, width: int) -> 
         fields = [str(changed.path[-1]) for changed in change.fields if changed.weight == "spelling"]
         is_checksum = all("checksum" in field for field in fields)
         subject = "the configuration checksum" if is_checksum else "the formatting"
-        yield f"    only {subject} differs; use --spelling to show it"
+        yield f"    only {subject} differs; use --spelling to show the difference"
     for changed in shown:
         suffix = _SIGNIFICANCE_NOTES[changed.weight] + _format_causes(changed.causes, paint)
         if _can_show_inline(changed):

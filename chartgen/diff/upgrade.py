@@ -32,7 +32,7 @@ _EVIDENCE_LABELS = {"D": "Consul documentation", "C": "the official chart", "I":
 
 
 def assess_upgrade(changes: Sequence[Change], old: ReleaseState, new: ReleaseState) -> UpgradeDiff:
-    """Assess the upgrade between two states that differ by `changes`."""
+    """Return the impacts, advice and chart version bump for an upgrade from `old` to `new`."""
     consul_change = find_consul_change(changes, old, new)
     consul_advice = complete_advice(
         (*check_chart_version(changes, old, new), *advise_on_upgrade(changes)), old, new, consul_change
@@ -49,7 +49,7 @@ def assess_upgrade(changes: Sequence[Change], old: ReleaseState, new: ReleaseSta
 
 
 def assess_baseline_upgrade(baseline: Baseline, chart: Chart) -> UpgradeDiff:
-    """Assess the upgrade from a baseline to a chart."""
+    """Return the impacts, advice and chart version bump for an upgrade from a baseline's objects to a chart."""
     target = Target(baseline.release, baseline.namespace)
     objects = tuple(data for _, data in chart.objects(target.release, target.namespace, upgrade=True))
     old = ReleaseState(baseline.release, "manifests", baseline.objects)
@@ -68,14 +68,15 @@ def _advise_on_versions(old: ReleaseState, new: ReleaseState) -> Iterator[Advice
     values = older.values if newer.values is None else newer.values
     for version, table in bundle.load_table("upgrades").items():
         if values is not None and min(first, last) < consul_versions.parse_version_number(version) <= max(first, last):
-            for row in _select_applicable_rows(version, table["rows"], values):
+            for row in _select_upgrade_notes(version, table["rows"], values):
                 if first < last or "rollback" in row:
                     yield _create_version_advice(version, row, is_upgrade=first < last)
 
 
-def _select_applicable_rows(
+def _select_upgrade_notes(
     version: str, rows: Iterable[Mapping[str, Any]], values: Mapping[str, Any]
 ) -> list[Mapping[str, Any]]:
+    """Return the entries of `schema/_upgrades.yaml` whose `when` condition is true for the values."""
     with consul_versions.use_consul_version(version):
         view = schema.create_values_view(schema.fill_removed_defaults(values))
         image = tree.get_value(values, ("server", "image")) or tree.get_value(values, ("global", "image"))
@@ -88,6 +89,8 @@ def _select_applicable_rows(
 
 
 def _create_version_advice(version: str, row: Mapping[str, Any], *, is_upgrade: bool) -> Advice:
+    """Create advice from an entry of `schema/_upgrades.yaml`. Without `is_upgrade`, include only the rollback steps."""
+
     def parse_phase(name: str) -> tuple[Step, ...]:
         return tuple(parse_step(step, {}) for step in row.get(name, ()))
 

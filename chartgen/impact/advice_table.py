@@ -15,7 +15,7 @@ _SAVE_SNAPSHOT = "sh -c 'consul snapshot save /tmp/backup.snap >&2 && cat /tmp/b
 
 
 def create_advice(name: str, running: Servers | None = None, /, **variables: object) -> Advice:
-    """Create advice from the named row of `schema/_consul_changes.yaml`.
+    """Create advice from the entry `name` in `schema/_consul_changes.yaml`.
 
     Its commands address the `running` servers, and `variables` replace the `$name` placeholders.
     """
@@ -27,10 +27,10 @@ def create_advice(name: str, running: Servers | None = None, /, **variables: obj
 
 
 def create_steps(rows: Iterable[Any], running: Servers | None, /, **variables: object) -> tuple[Step, ...]:
-    """Create steps from table rows, skipping rows that do not apply to the running servers."""
+    """Parse steps from `schema/_consul_changes.yaml`, skipping steps that do not apply to the running servers."""
     features = running.features if running is not None else frozenset()
     all_variables = {**(_build_server_variables(running) if running is not None else {}), **variables}
-    return tuple(_add_token_reminder(parse_step(row, all_variables)) for row in _select_applicable_rows(rows, features))
+    return tuple(_add_token_reminder(parse_step(row, all_variables)) for row in _iter_applicable_steps(rows, features))
 
 
 def can_use_runbook(name: str, features: frozenset[str]) -> bool:
@@ -38,7 +38,8 @@ def can_use_runbook(name: str, features: frozenset[str]) -> bool:
     return features.isdisjoint(bundle.load_table("consul_changes")["runbook_exclusions"][name])
 
 
-def _select_applicable_rows(rows: Iterable[Any], features: frozenset[str]) -> Iterator[Any]:
+def _iter_applicable_steps(rows: Iterable[Any], features: frozenset[str]) -> Iterator[Any]:
+    """Yield the steps that apply to an installation's features, replacing an unsupported runbook with manual steps."""
     for row in rows:
         options: Mapping[str, Any] = {} if isinstance(row, str) else row
         if "runbook" in options and not can_use_runbook(options["runbook"], features):
@@ -48,7 +49,7 @@ def _select_applicable_rows(rows: Iterable[Any], features: frozenset[str]) -> It
 
 
 def _build_server_variables(running: Servers) -> dict[str, object]:
-    """Return the template variables for the commands in the table."""
+    """Return the variables, such as `$statefulset`, for the commands in `schema/_consul_changes.yaml`."""
     placeholders = running.placeholders
     name = shlex.quote(placeholders.format_name(running.name))
     in_namespace = f"--namespace {shlex.quote(placeholders.format_namespace(running.namespace))}"
@@ -67,6 +68,7 @@ def _build_server_variables(running: Servers) -> dict[str, object]:
 
 
 def _add_token_reminder(step: Step) -> Step:
+    """Add a reminder to set CONSUL_HTTP_TOKEN to a step whose commands use that variable."""
     if not any(_TOKEN in command for command in step.commands):
         return step
     return replace(step, text=f"{step.text.removesuffix(':')} (with a management token in CONSUL_HTTP_TOKEN):")

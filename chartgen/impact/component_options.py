@@ -63,12 +63,13 @@ def _merge_agent_options(options: Iterator[_Option]) -> FlatOptions:
 
 
 def _iter_agent_options(workload: Mapping[str, Any], objects: Objects) -> Iterator[_Option]:
+    """Yield an agent's options from its configuration files, flags, Vault secrets and certificate volumes."""
     pod = get_pod_spec(workload)
     container = find_main_container(pod)
     for _, configuration in iter_config_files(pod, objects):
         yield from _flatten_options(configuration)
-    environment = _read_environment(container)
-    for flag, argument in _parse_flags(container, "consul agent"):
+    environment = _read_container_environment(container)
+    for flag, argument in _parse_program_flags(container, "consul agent"):
         for name, value in _parse_hcl(argument) if flag == "hcl" else [(flag.replace("-", "_"), argument)]:
             if name == "retry_join":
                 yield name, [value]
@@ -89,8 +90,8 @@ def _iter_agent_options(workload: Mapping[str, Any], objects: Objects) -> Iterat
 def _read_control_plane_options(workload: Mapping[str, Any], subcommand: str) -> FlatOptions:
     """Return a control plane component's environment variables, flags and CA source as one flat map."""
     container: Mapping[str, Any] = next(iter(list_child_maps(get_pod_spec(workload), "containers")), {})
-    options: FlatOptions = {**_read_environment(container)}
-    for flag, argument in sorted(_parse_flags(container, subcommand)):
+    options: FlatOptions = {**_read_container_environment(container)}
+    for flag, argument in sorted(_parse_program_flags(container, subcommand)):
         options.setdefault(f"-{flag}", []).append(argument)
     options["vault.serverca.crt"] = find_vault_secret(workload, "serverca.crt") or None
     for volume in list_child_maps(get_pod_spec(workload), "volumes"):
@@ -99,14 +100,15 @@ def _read_control_plane_options(workload: Mapping[str, Any], subcommand: str) ->
     return options
 
 
-def _read_environment(container: Mapping[str, Any]) -> dict[str, str]:
+def _read_container_environment(container: Mapping[str, Any]) -> dict[str, str]:
+    """Map each environment variable of a container to its value, or to its `valueFrom` as JSON."""
     return {
         str(variable.get("name")): str(variable.get("value") or json.dumps(variable.get("valueFrom"), sort_keys=True))
         for variable in list_child_maps(container, "env")
     }
 
 
-def _parse_flags(container: Mapping[str, Any], program: str) -> list[tuple[str, str]]:
+def _parse_program_flags(container: Mapping[str, Any], program: str) -> list[tuple[str, str]]:
     """Return the name and argument of each flag that follows `program` in a container's script."""
     command = container.get("command")
     script = " ".join(map(str, command)) if isinstance(command, list) else ""
@@ -136,6 +138,7 @@ def _parse_hcl(text: str) -> Iterator[_Option]:
 
 
 def _flatten_options(node: Any, path: tuple[str, ...] = ()) -> Iterator[_Option]:
+    """Yield the dotted key and value of each option in a nested agent configuration."""
     # Consul reads a list with one map as a block
     if isinstance(node, list) and len(node) == 1 and isinstance(node[0], Mapping):
         node = node[0]

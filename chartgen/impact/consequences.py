@@ -42,7 +42,7 @@ def create_effect(name: str, change: Change, path: KeyPath = (), **variables: ob
 
 
 def create_effect_from_row(row: Mapping[str, Any], change: Change, path: KeyPath = (), **variables: object) -> Effect:
-    """Create an effect from a row of `schema/_effects.yaml`, substituting `variables` into its messages."""
+    """Create an effect from an entry of `schema/_effects.yaml`, substituting `variables` into its messages."""
     variables = {
         "kind": change.kind,
         "title": change.title,

@@ -26,15 +26,15 @@ def advise_on_changes(changes: Sequence[Change]) -> tuple[Advice, ...]:
     """Return advice on how the changes affect Consul, unsorted."""
     if all(change.weight == "stored" for change in changes):
         return ()
-    old, new = _collect_objects(changes)
+    old, new = _collect_old_and_new_objects(changes)
     running = read_servers(old)
     if running is not None:
         namespace = running.namespace or next((change.namespace for change in changes if change.namespace), "NAMESPACE")
         running = running._replace(namespace=namespace, placeholders=changes[0].placeholders)
     new_servers = read_servers(new)
     all_advice = [
-        *(_check_servers(running, new_servers) if running is not None else ()),
-        *_check_namespaces(read_namespace_flags(old), read_namespace_flags(new)),
+        *(_check_server_changes(running, new_servers) if running is not None else ()),
+        *_check_mesh_namespaces(read_namespace_flags(old), read_namespace_flags(new)),
     ]
     # servers that are removed or renamed take their options with them
     if running is None or (new_servers is not None and new_servers.name == running.name):
@@ -42,7 +42,7 @@ def advise_on_changes(changes: Sequence[Change]) -> tuple[Advice, ...]:
     return (*all_advice, *(_check_migration_jobs(new) if old else ()))
 
 
-def _collect_objects(changes: Sequence[Change]) -> tuple[Objects, Objects]:
+def _collect_old_and_new_objects(changes: Sequence[Change]) -> tuple[Objects, Objects]:
     """Return all old and all new objects. Unchanged objects are in both lists."""
     new = list(changes[0].new_objects)
     old_by_identity = {get_identity(change.new): change.old for change in changes if change.new is not None}
@@ -51,18 +51,20 @@ def _collect_objects(changes: Sequence[Change]) -> tuple[Objects, Objects]:
     return [data for data in (*old, *removed) if data is not None], new
 
 
-def _check_servers(old: Servers, new: Servers | None) -> Iterator[Advice]:
+def _check_server_changes(old: Servers, new: Servers | None) -> Iterator[Advice]:
+    """Report removed or renamed servers, or else run every check on the old and new server configuration."""
     if new is None:
         description = "the server" if old.replicas == 1 else f"all {old.replicas} servers"
         yield create_advice("servers-removed", old, servers=description)
     elif old.name != new.name:
         yield create_advice("servers-renamed", old, old=old.name, new=new.name)
     else:
-        for check in _CHECKS:
+        for check in _SERVER_CHECKS:
             yield from check(old, new)
 
 
 def _check_datacenter(old: Servers, new: Servers) -> Iterator[Advice]:
+    """Report a changed datacenter name or primary datacenter."""
     old_datacenter, new_datacenter = (side.configuration.get("datacenter") for side in (old, new))
     if old_datacenter and new_datacenter and old_datacenter != new_datacenter:
         yield create_advice("datacenter", old, old=old_datacenter, new=new_datacenter)
@@ -73,12 +75,14 @@ def _check_datacenter(old: Servers, new: Servers) -> Iterator[Advice]:
 
 
 def _check_data_directory(old: Servers, new: Servers) -> Iterator[Advice]:
+    """Report a change of the servers' `data_dir`."""
     old_dir, new_dir = (side.configuration.get("data_dir") for side in (old, new))
     if old_dir and new_dir and posixpath.normpath(str(old_dir)) != posixpath.normpath(str(new_dir)):
         yield create_advice("data-directory", old, old=old_dir, new=new_dir)
 
 
 def _check_domain(old: Servers, new: Servers) -> Iterator[Advice]:
+    """Report a changed Consul domain, which breaks agents that verify the servers' hostnames."""
     old_domain, new_domain = (side.configuration.get("domain") for side in (old, new))
     if not old_domain or not new_domain or old_domain == new_domain:
         return
@@ -90,7 +94,8 @@ def _check_domain(old: Servers, new: Servers) -> Iterator[Advice]:
     yield replace(domain, steps=domain.steps[1:]) if old.configuration.get("alt_domain") == new_domain else domain
 
 
-def _check_replicas(old: Servers, new: Servers) -> Iterator[Advice]:
+def _check_server_scaling(old: Servers, new: Servers) -> Iterator[Advice]:
+    """Report the quorum risks of scaling the servers down, or of rolling back after scaling up."""
     counts = {"old": old.replicas, "new": new.replicas}
     if new.replicas < min(old.replicas, 2):
         yield create_advice("last-server" if new.replicas else "servers-stopped", old, **counts)
@@ -112,6 +117,7 @@ def _compute_quorum(replicas: int) -> int:
 
 
 def _check_bootstrap_expect(old: Servers, new: Servers) -> Iterator[Advice]:
+    """Report a changed `bootstrap_expect` that exceeds the replica count or is set independently of that count."""
     old_expect, new_expect = (side.configuration.get("bootstrap_expect") for side in (old, new))
     if old_expect != new_expect and old_expect is not None and new_expect is not None:
         if isinstance(new_expect, int) and new_expect > new.replicas:
@@ -120,7 +126,8 @@ def _check_bootstrap_expect(old: Servers, new: Servers) -> Iterator[Advice]:
             yield create_advice("bootstrap-expect")
 
 
-def _check_storage(old: Servers, new: Servers) -> Iterator[Advice]:
+def _check_server_storage(old: Servers, new: Servers) -> Iterator[Advice]:
+    """Report a change of the servers' PVC size or storage class, with the steps to resize or replace the volumes."""
     old_size, new_size = parse_quantity(old.storage) or 0, parse_quantity(new.storage) or 0
     if old.storage_class != new.storage_class:
         problem = "the storage class of a PVC is immutable"
@@ -138,7 +145,8 @@ def _check_storage(old: Servers, new: Servers) -> Iterator[Advice]:
         yield create_advice("replace-volumes-of-few-servers", old, problem=problem)
 
 
-def _check_namespaces(old: Mapping[str, str] | None, new: Mapping[str, str] | None) -> Iterator[Advice]:
+def _check_mesh_namespaces(old: Mapping[str, str] | None, new: Mapping[str, str] | None) -> Iterator[Advice]:
+    """Report changed injector flags that move services to another Consul namespace or partition."""
     if old is None or new is None or old == new:
         return
     flags = ", ".join(
@@ -157,12 +165,12 @@ def _check_migration_jobs(new: Objects) -> Iterator[Advice]:
 
 
 # Equally severe advice keeps this order. TLS precedes ACLs because it protects their tokens.
-_CHECKS: Sequence[Callable[[Servers, Servers], Iterator[Advice]]] = (
+_SERVER_CHECKS: Sequence[Callable[[Servers, Servers], Iterator[Advice]]] = (
     check_version_change,
     _check_datacenter,
     _check_data_directory,
-    _check_storage,
-    _check_replicas,
+    _check_server_storage,
+    _check_server_scaling,
     _check_bootstrap_expect,
     _check_domain,
     check_gossip,

@@ -66,20 +66,20 @@ def predict_impacts(changes: Sequence[Change]) -> tuple[Impact, ...]:
 
 
 def advise_on_upgrade(changes: Sequence[Change]) -> tuple[Advice, ...]:
-    """Return the advice for Consul, and for the changes that are not known to be safe."""
+    """Return advice on how the changes affect Consul, and on any changes that are not known to be safe."""
     if not changes or _is_first_installation(changes):
         return consul.advise_on_changes(changes)
-    applied = [change for change in changes if _is_applied(change)]
+    applied = [change for change in changes if _is_applied_by_helm(change)]
     advice = (*consul.advise_on_changes(changes), *unverified.advise_on_losses(applied))
     # a procedure such as enabling TLS changes many fields, and already requires an operator
     if any(item.consequence != "nothing" and not item.is_rollback_only for item in advice):
         return advice
     accepted = [impact.change for impact in predict_impacts(changes) if impact.consequence not in HARMFUL_CONSEQUENCES]
-    return (*advice, *unverified.advise_on_unverified([change for change in accepted if _is_applied(change)]))
+    return (*advice, *unverified.advise_on_unverified([change for change in accepted if _is_applied_by_helm(change)]))
 
 
-def _is_applied(change: Change) -> bool:
-    """Return whether an upgrade acts on a change, unlike on a kept object or on a hook for another event."""
+def _is_applied_by_helm(change: Change) -> bool:
+    """Return whether Helm applies a change in an upgrade or rollback. Helm skips kept objects and other hooks."""
     annotations = get_map(get_map(change.new or change.old, "metadata"), "annotations")
     if change.what == "removed":
         return not is_hook(change.old) and annotations.get("helm.sh/resource-policy") != "keep"
@@ -132,7 +132,9 @@ def _explain_major_bump(changes: Sequence[Change]) -> str:
 def _predict_effects(change: Change, changes: Sequence[Change], index: WorkloadIndex) -> Iterator[Effect]:
     """Yield the effects of `change`, unsorted. `changes` holds all changes of the upgrade."""
     if change.what == "added":
-        may_interfere = _is_applied(change) and list_unverified_parts(change) and not _is_first_installation(changes)
+        may_interfere = (
+            _is_applied_by_helm(change) and list_unverified_parts(change) and not _is_first_installation(changes)
+        )
         yield Effect("reloads" if may_interfere else "nothing", "will be created")
         yield from _check_rollback_data_loss(change, changes)
     elif change.what == "removed":
@@ -158,12 +160,14 @@ def _check_rollback_data_loss(added: Change, changes: Sequence[Change]) -> Itera
 
 
 def _summarize_advice(advice: Advice) -> str:
+    """Return advice as one line that explains a major version bump."""
     # only the reason names the unverified fields
     is_unverified = advice.about == unverified.SUBJECT
     return advice.reason if is_unverified else f"{advice.about}: {advice.label or advice.reason}"
 
 
 def _is_first_installation(changes: Sequence[Change]) -> bool:
+    """Return whether every object of the new release, apart from hooks, is newly added."""
     if any(change.what != "added" for change in changes):
         return False
     # a comparison with manifests omits the hooks
@@ -232,7 +236,7 @@ def _predict_removal_effect(change: Change, changes: Sequence[Change]) -> Effect
     spec = get_map(change.old, "spec")
     if change.kind in _KINDS_WITH_DATA:
         return create_effect(f"removed-{change.kind}", change, objects=get_map(spec, "names").get("plural", "objects"))
-    successor = _find_successor(change, changes) if change.kind in WORKLOADS else ""
+    successor = _find_replacement_workload(change, changes) if change.kind in WORKLOADS else ""
     if change.kind == "StatefulSet" and spec.get("volumeClaimTemplates"):
         if get_map(spec, "persistentVolumeClaimRetentionPolicy").get("whenDeleted") == "Delete":
             return create_effect("volumes-deleted", change)
@@ -247,7 +251,7 @@ def _predict_removal_effect(change: Change, changes: Sequence[Change]) -> Effect
     )
 
 
-def _find_successor(removed: Change, changes: Sequence[Change]) -> str:
+def _find_replacement_workload(removed: Change, changes: Sequence[Change]) -> str:
     """Return the title of the added workload that replaces a removed workload, or "" if there is none."""
 
     def get_component(data: Mapping[str, Any] | None) -> Any:

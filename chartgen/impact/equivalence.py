@@ -29,10 +29,12 @@ KeyFunction = Callable[[Mapping[str, Any]], str]
 
 
 def _make_key_function(*names: str) -> KeyFunction:
-    def key(item: Mapping[str, Any]) -> str:
+    """Return a function that identifies a list item by the values of the fields `names`."""
+
+    def get_item_key(item: Mapping[str, Any]) -> str:
         return "/".join(str(item.get(name, "")) for name in names)
 
-    return key
+    return get_item_key
 
 
 def _get_port_key(item: Mapping[str, Any]) -> str:

@@ -21,7 +21,7 @@ from chartgen.values.access_tracking import paths_overlap
 def find_rejected_updates(change: Change) -> list[Effect]:
     """Return an effect for each field update that the API server will reject."""
     rejections: dict[tuple[str, KeyPath], Effect] = {}
-    for rejection in _find_rejections(change):
+    for rejection in _iter_rejected_updates(change):
         # report a list once, and not for each of its items
         rejections.setdefault((rejection.reason, rejection.path[:2]), rejection)
     return [*rejections.values()]
@@ -41,13 +41,14 @@ def find_rejected_rollbacks(change: Change) -> list[Effect]:
     ]
 
 
-def _find_rejections(change: Change) -> Iterator[Effect]:
+def _iter_rejected_updates(change: Change) -> Iterator[Effect]:
+    """Yield an effect for each changed immutable field, possibly with duplicates."""
     for row in bundle.load_table("effects")["immutable"]:
         for field in row["fields"] if change.kind in row["kinds"] else ():
             for changed in _select_changed_fields(change, *field.split(".")):
                 yield create_effect_from_row(row, change, changed.path, field=field.removeprefix("spec."))
-    if change.kind in _CHECKS:
-        yield from _CHECKS[change.kind](change)
+    if change.kind in _CHECKS_BY_KIND:
+        yield from _CHECKS_BY_KIND[change.kind](change)
 
 
 def _select_changed_fields(change: Change, *path: str) -> Iterator[FieldChange]:
@@ -60,8 +61,9 @@ def _normalize_specs(change: Change) -> tuple[Mapping[str, Any], Mapping[str, An
     return get_map(normalize_object(as_map(change.old)), "spec"), get_map(normalize_object(as_map(change.new)), "spec")
 
 
-def _check_stateful_set(change: Change) -> Iterator[Effect]:
-    yield from _check_strategy(change, "updateStrategy", ("maxUnavailable", "partition"))
+def _check_stateful_set_update(change: Change) -> Iterator[Effect]:
+    """Report changes to the immutable fields of a StatefulSet, such as `volumeClaimTemplates`."""
+    yield from _check_strategy_type(change, "updateStrategy", ("maxUnavailable", "partition"))
     for changed in _select_changed_fields(change, "spec"):
         field = str(changed.path[1]) if len(changed.path) > 1 else ""
         if field == "volumeClaimTemplates":
@@ -84,7 +86,7 @@ def _classify_pvc_template_change(change: Change, changed: FieldChange) -> str:
     )
 
 
-def _check_strategy(change: Change, field: str, defaulted: tuple[str, ...]) -> Iterator[Effect]:
+def _check_strategy_type(change: Change, field: str, defaulted: tuple[str, ...]) -> Iterator[Effect]:
     """Report a switch away from RollingUpdate that conflicts with defaults stored by the API server."""
     old, new = (get_map(spec, field) for spec in _normalize_specs(change))
     if old.get("type") != "RollingUpdate" or new.get("type") == "RollingUpdate":
@@ -97,7 +99,8 @@ def _check_strategy(change: Change, field: str, defaulted: tuple[str, ...]) -> I
         yield create_effect("strategy", change, ("spec", field), strategy=strategy, patch=command)
 
 
-def _check_pod(change: Change) -> Iterator[Effect]:
+def _check_pod_update(change: Change) -> Iterator[Effect]:
+    """Report changes to a Pod's spec, except to images, `activeDeadlineSeconds` and added tolerations."""
     for changed in _select_changed_fields(change, "spec"):
         # tolerations may be added, but not removed
         only_adds = changed.path[1:] == ("tolerations",) and all(
@@ -107,7 +110,8 @@ def _check_pod(change: Change) -> Iterator[Effect]:
             yield create_effect("pod", change, changed.path)
 
 
-def _check_service(change: Change) -> Iterator[Effect]:
+def _check_service_update(change: Change) -> Iterator[Effect]:
+    """Report changes to a Service's cluster IP, primary IP family, load balancer class or health check port."""
     old, new = _normalize_specs(change)
     types = old.get("type"), new.get("type")
     has_address = "ExternalName" not in types
@@ -142,7 +146,8 @@ def is_old_value_kept(change: Change, changed: FieldChange) -> bool:
     return changed.path[1] in ("clusterIP", "clusterIPs", "ipFamilies") and "ExternalName" not in types
 
 
-def _check_pvc(change: Change) -> Iterator[Effect]:
+def _check_pvc_update(change: Change) -> Iterator[Effect]:
+    """Report changes to a PVC's spec, except for growth, a first storage class and `volumeAttributesClassName`."""
     for changed in _select_changed_fields(change, "spec"):
         is_size = changed.path[-1] == "storage"
         old, new = parse_quantity(changed.old), parse_quantity(changed.new)
@@ -167,7 +172,7 @@ def _check_immutable_data(change: Change) -> Iterator[Effect]:
             yield create_effect("partition" if is_partition else "immutable-data", change, changed.path)
 
 
-def _check_crd(change: Change) -> Iterator[Effect]:
+def _check_crd_update(change: Change) -> Iterator[Effect]:
     """Report the removal of a CRD's storage version."""
     old, new = (list_child_maps(spec, "versions") for spec in _normalize_specs(change))
     storage_versions = {str(version.get("name")) for version in old if version.get("storage")}
@@ -175,13 +180,13 @@ def _check_crd(change: Change) -> Iterator[Effect]:
         yield create_effect("version-of-stored-objects", change, ("spec", "versions"), version=version)
 
 
-_CHECKS: Mapping[str, Callable[[Change], Iterator[Effect]]] = {
+_CHECKS_BY_KIND: Mapping[str, Callable[[Change], Iterator[Effect]]] = {
     "ConfigMap": _check_immutable_data,
-    "CustomResourceDefinition": _check_crd,
-    "Deployment": lambda change: _check_strategy(change, "strategy", ("maxSurge", "maxUnavailable")),
-    "PersistentVolumeClaim": _check_pvc,
-    "Pod": _check_pod,
+    "CustomResourceDefinition": _check_crd_update,
+    "Deployment": lambda change: _check_strategy_type(change, "strategy", ("maxSurge", "maxUnavailable")),
+    "PersistentVolumeClaim": _check_pvc_update,
+    "Pod": _check_pod_update,
     "Secret": _check_immutable_data,
-    "Service": _check_service,
-    "StatefulSet": _check_stateful_set,
+    "Service": _check_service_update,
+    "StatefulSet": _check_stateful_set_update,
 }

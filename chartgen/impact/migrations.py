@@ -58,6 +58,7 @@ def check_acls(old: Servers, new: Servers) -> Iterator[Advice]:
 
 
 def _read_gossip_encryption(agents: Agents, _: Servers) -> Encryption:
+    """Return the agents' gossip encryption mode, from their key and their `encrypt_verify_*` options."""
     has_key = bool(agents.gossip_key)
     encrypts, rejects_plain = (
         has_key and agents.configuration.get(f"encrypt_verify_{direction}") is not False
@@ -67,6 +68,7 @@ def _read_gossip_encryption(agents: Agents, _: Servers) -> Encryption:
 
 
 def _read_tls_encryption(agents: Agents, servers: Servers) -> Encryption:
+    """Return the agents' TLS mode for RPC, from their CA and their `verify_*` options."""
     has_ca = bool(agents.rpc_tls.get("ca_file") or get_map(agents.configuration, "auto_encrypt"))
     encrypts = has_ca and bool(agents.rpc_tls.get("verify_outgoing"))
     # only servers accept RPC connections, so a client agent that uses TLS is as strict as they are
@@ -84,6 +86,7 @@ def _read_acl_level(servers: Servers) -> int:
 
 
 def _has_default_deny(servers: Servers) -> bool:
+    """Return whether calls between services are denied unless an intention allows them."""
     policy = servers.configuration.get("default_intention_policy")
     return bool(policy == "deny") if policy else _read_acl_level(servers) == 2
 
@@ -91,6 +94,7 @@ def _has_default_deny(servers: Servers) -> bool:
 def _check_encryption(
     name: str, old: Servers, new: Servers, read: Callable[[Agents, Servers], Encryption]
 ) -> Iterator[Advice]:
+    """Report a changed encryption level, or new agents that cannot communicate. `read` returns an agent's mode."""
     before, after = ([read(agents, side) for agents in side.agents] for side in (old, new))
     if {*before} == {*after}:
         return
@@ -104,6 +108,7 @@ def _check_encryption(
 
 
 def _can_communicate(group: list[Encryption], other_group: list[Encryption]) -> bool:
+    """Return whether every agent in `group` can exchange messages with every agent in `other_group`."""
     return all(agent.can_read(peer) and peer.can_read(agent) for agent, peer in product(group, other_group))
 
 
@@ -135,6 +140,7 @@ class _Migration:
         return Advice("loses-data", row["about"], reason, steps, row["source"], row["label"])
 
     def _list_transitions(self, start: int, end: int) -> list[Mapping[str, Any]]:
+        """Return the one-level transitions that lead from level `start` to level `end`, in order."""
         return list(self.row["up"][start:end] if start < end else reversed(self.row["down"][end:start]))
 
     def _create_runbook_steps(self, first: int, last: int) -> tuple[Step, ...]:

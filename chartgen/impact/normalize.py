@@ -95,6 +95,7 @@ def _apply_defaults(node: dict[str, Any], defaults: Mapping[str, Any]) -> None:
 
 
 def _normalize_pod_spec(spec: dict[str, Any]) -> None:
+    """Add the default pull policies and volume types to a pod spec in place, and rename `serviceAccount`."""
     # the old name of the same field
     if "serviceAccount" in spec:
         spec.setdefault("serviceAccountName", spec.pop("serviceAccount"))
@@ -118,6 +119,7 @@ def _normalize_workload(data: dict[str, Any]) -> None:
 
 
 def _normalize_job(data: dict[str, Any]) -> None:
+    """Add the defaults for a Job's pod template, completions, parallelism and retries in place."""
     _normalize_workload(data)
     spec = _ensure_map(data, "spec")
     if "completions" not in spec and "parallelism" not in spec:
@@ -128,6 +130,7 @@ def _normalize_job(data: dict[str, Any]) -> None:
 
 
 def _normalize_service(data: dict[str, Any]) -> None:
+    """Add a Service's default traffic policy and target ports in place, and drop an unused affinity configuration."""
     spec = _ensure_map(data, "spec")
     if spec.get("sessionAffinity") == "None":
         spec.pop("sessionAffinityConfig", None)
@@ -138,6 +141,7 @@ def _normalize_service(data: dict[str, Any]) -> None:
 
 
 def _normalize_crd(data: dict[str, Any]) -> None:
+    """Add a CRD's default names in place, and drop the fields that controllers set."""
     # the controllers set these
     data.pop("status", None)
     _ensure_map(data, "metadata").pop("creationTimestamp", None)
@@ -151,6 +155,7 @@ def _normalize_crd(data: dict[str, Any]) -> None:
 
 
 def _normalize_secret(data: dict[str, Any]) -> None:
+    """Move a Secret's `stringData` into `data` in place, encoded as Base64."""
     string_data = data.pop("stringData", None)
     if isinstance(string_data, dict):
         encoded = _ensure_map(data, "data")

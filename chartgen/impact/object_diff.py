@@ -207,12 +207,14 @@ def _diff_nodes(kind: str, old: Any, new: Any, path: KeyPath) -> Iterator[FieldC
 
 
 def _classify_difference(kind: str, old: Any, new: Any, path: KeyPath) -> Significance:
+    """Return whether two different values are stored identically, differ only in formatting, or differ in meaning."""
     if path == ("apiVersion",) or equivalence.is_same_quantity(path, old, new):
         return "stored"
     return "spelling" if equivalence.is_equivalent_string(kind, path, old, new) else "meaning"
 
 
 def _diff_lists(kind: str, old: list[Any], new: list[Any], path: KeyPath) -> Iterator[FieldChange]:
+    """Yield the differences between two lists, matching items by name if possible and otherwise by position."""
     field_name = str(path[-1])
     old_items, new_items = _index_by_name(field_name, old), _index_by_name(field_name, new)
     if old_items is not None and new_items is not None:
@@ -247,6 +249,7 @@ def _index_by_name(field_name: str, items: list[Any]) -> dict[str, Any] | None:
 
 
 def _diff_named_items(kind: str, old: dict[str, Any], new: dict[str, Any], path: KeyPath) -> Iterator[FieldChange]:
+    """Yield the differences between list items with the same name, and any change in their order."""
     for name in dict.fromkeys((*old, *new)):
         if old.get(name) != new.get(name):
             yield from _diff_nodes(kind, old.get(name), new.get(name), (*path, ItemName(name)))

@@ -47,6 +47,7 @@ def check_option_changes(
 
 
 def _find_changed_options(before: _Components, after: _Components) -> Iterator[tuple[str, str]]:
+    """Yield the role and name of each option that changes in a component present before and after the upgrade."""
     for role in (role for role in before if role in after):
         for option in sorted(before[role].keys() | after[role].keys()):
             if option == "retry_join":
@@ -83,11 +84,13 @@ def _find_option_rule(role: str, option: str) -> Mapping[str, Any]:
 
 
 def _check_mesh_disabled(before: _Components, after: _Components, running: Servers) -> Iterator[Advice]:
+    """Report an upgrade that disables `connect.enabled` on the servers."""
     if before["server"]["connect.enabled"] and not after["server"]["connect.enabled"]:
         yield create_advice("mesh-disabled" if "injector" in after else "mesh-disabled-without-injector", running)
 
 
 def _check_gossip_port(old: FlatOptions, new: FlatOptions, running: Servers) -> Iterator[Advice]:
+    """Report a change of the servers' gossip port, and whether restarted servers can rejoin the cluster."""
     old_port, new_port = old[_GOSSIP_PORT], new[_GOSSIP_PORT]
     if old_port == new_port:
         return

@@ -106,6 +106,7 @@ def read_servers(objects: Objects) -> Servers | None:
 
 
 def _detect_features(statefulset: Mapping[str, Any], agents: Sequence[Agents], objects: Objects) -> frozenset[str]:
+    """Return the features of an installation that affect upgrade steps, such as "acls", "mesh" and "vault"."""
     pod, configuration = get_pod_spec(statefulset), agents[0].configuration
     annotations = as_map(tree.get_value(statefulset, ("spec", "template", "metadata", "annotations")))
     secrets = {

@@ -30,7 +30,7 @@ def parse_script(text: str) -> tuple[Command, ...] | str:
     `(("echo",), ("exec", "consul", "agent", '-bind="${IP}"', "-server"))`.
     """
     try:
-        tokens = _normalize_numeric_variables([*_tokenize(text)])
+        tokens = _normalize_numeric_variables([*_tokenize_script(text)])
     except ValueError:
         return text
     is_output_logged = not _can_redirect_output(tokens)
@@ -105,7 +105,7 @@ _TOKEN = re.compile(
 _SPECIAL = re.compile(r"[][*?~{}$`\"'\\;&|()<> \t\n]")
 
 
-def _tokenize(text: str) -> Iterator[str]:
+def _tokenize_script(text: str) -> Iterator[str]:
     """Yield the words, operators and redirections of a script, with a newline for `;`.
 
     Raise `ValueError` if the script cannot be parsed.
@@ -134,6 +134,7 @@ def _normalize_word(text: str) -> str:
 
 
 def _unquote_word_segment(part: re.Match[str]) -> str:
+    """Rewrite one quoted, escaped or plain segment of a shell word in backslash-escaped form."""
     text = part[0]
     if text[0] == '"':
         return _PART_IN_QUOTES.sub(_normalize_quoted_segment, text[1:-1])

@@ -77,18 +77,21 @@ class Advice:
 
 
 def parse_step(row: str | Mapping[str, Any], variables: Mapping[str, Any]) -> Step:
-    """Create a step from a table row, substituting `variables` for each `$name`."""
+    """Parse a step (a string or a map) from the bundled YAML data, substituting `variables` for each `$name`."""
 
-    def substitute(text: str) -> str:
+    def substitute_variables(text: str) -> str:
         return Template(text).substitute(variables)
 
     if isinstance(row, str):
-        return Step(substitute(row))
+        return Step(substitute_variables(row))
     edits = (
         *(ValueEdit("copy", key) for key in row.get("copy", ())),
         *(ValueEdit("set", key, variables[name.removeprefix("$")]) for key, name in row.get("set", {}).items()),
         *(ValueEdit("remove", key) for key in row.get("remove", ())),
     )
     return Step(
-        substitute(row["text"]), tuple(map(substitute, row.get("run", ()))), edits, runbook=row.get("runbook", "")
+        substitute_variables(row["text"]),
+        tuple(map(substitute_variables, row.get("run", ()))),
+        edits,
+        runbook=row.get("runbook", ""),
     )

@@ -17,9 +17,9 @@ from chartgen.kubernetes.pod_template import get_pod_spec
 
 # the `about` of the advice for unverified changes
 SUBJECT = "other changes"
-_MAX_PARTS = 6
+_MAX_LISTED_CHANGES = 6
 # a server's data, and the configuration that says where it is
-_DIRECTORIES = ("/consul/data", "/consul/config")
+_CONSUL_DIRS = ("/consul/data", "/consul/config")
 # words in a container's command, hooks or environment that can move or delete the data
 _DATA_WORD = re.compile(r"""/consul/data[^\s"'\\]*|-data-dir[= ]?[^\s\\]*|-dev\b|data_dir|CONSUL_DATA_DIR""")
 
@@ -28,31 +28,34 @@ def advise_on_losses(changes: Sequence[Change]) -> Iterator[Advice]:
     """Report changes to the servers' storage and identity, and load balancers that are deleted."""
     for change in changes:
         if change.what == "changed" and find_workload([as_map(change.old)], "StatefulSet", "server"):
-            old, new = (_describe_storage(normalize_object(as_map(data))) for data in (change.old, change.new))
+            old, new = (_collect_storage_fields(normalize_object(as_map(data))) for data in (change.old, change.new))
             if parts := [f"{change.title} {name}" for name in old | new if old.get(name) != new.get(name)]:
-                yield create_advice("unverified-storage", parts=_format_parts(parts))
+                yield create_advice("unverified-storage", parts=_join_truncated(parts))
     released = [change.title for change in changes if _is_load_balancer(change.old) > _is_load_balancer(change.new)]
     if released:
-        yield create_advice("load-balancer-deleted", parts=_format_parts(released))
+        yield create_advice("load-balancer-deleted", parts=_join_truncated(released))
 
 
 def advise_on_unverified(changes: Sequence[Change]) -> Iterator[Advice]:
     """Report the objects and fields that are not known to be safe to change."""
     if parts := [part for change in changes for part in list_unverified_parts(change)]:
-        yield create_advice("unverified", parts=_format_parts(parts))
+        yield create_advice("unverified", parts=_join_truncated(parts))
 
 
-def _format_parts(parts: Sequence[str]) -> str:
-    more = f" and {len(parts) - _MAX_PARTS} more" if len(parts) > _MAX_PARTS else ""
-    return ", ".join(parts[:_MAX_PARTS]) + more
+def _join_truncated(parts: Sequence[str]) -> str:
+    more = f" and {len(parts) - _MAX_LISTED_CHANGES} more" if len(parts) > _MAX_LISTED_CHANGES else ""
+    return ", ".join(parts[:_MAX_LISTED_CHANGES]) + more
 
 
 def _is_load_balancer(data: Mapping[str, Any] | None) -> bool:
     return as_map(data).get("kind") == "Service" and get_map(data, "spec").get("type") == "LoadBalancer"
 
 
-def _describe_storage(statefulset: Mapping[str, Any]) -> dict[str, Any]:
-    """Return, by field, what decides which data a server starts with. PVC templates are immutable, so not included."""
+def _collect_storage_fields(statefulset: Mapping[str, Any]) -> dict[str, Any]:
+    """Map a label to each StatefulSet field that determines which data a server starts with.
+
+    PVC templates are omitted, because they are immutable.
+    """
     spec, pod = get_map(statefulset, "spec"), get_pod_spec(statefulset)
     claims = {get_map(claim, "metadata").get("name") for claim in list_child_maps(spec, "volumeClaimTemplates")}
     volumes = {volume.get("name"): volume for volume in list_child_maps(pod, "volumes")}
@@ -63,17 +66,18 @@ def _describe_storage(statefulset: Mapping[str, Any]) -> dict[str, Any]:
         behavior = [container.get(key) for key in ("command", "args", "env", "lifecycle")]
         for mount in list_child_maps(container, "volumeMounts"):
             name, directory = mount.get("name"), str(mount.get("mountPath"))
-            if container is agent and (name in claims or _overlaps_directories(directory)):
+            if container is agent and (name in claims or _is_mount_over_consul_files(directory)):
                 fields[f"{prefix}.volumeMounts[{directory}]"] = (mount, volumes.get(name))
             elif name in claims and not mount.get("readOnly"):
                 fields[prefix] = (mount, behavior)
         if container is agent:
             # older charts pass the default directory as a flag
-            words = set(_DATA_WORD.findall(json.dumps(behavior, default=str))) - {f"-data-dir={_DIRECTORIES[0]}"}
+            words = set(_DATA_WORD.findall(json.dumps(behavior, default=str))) - {f"-data-dir={_CONSUL_DIRS[0]}"}
             fields[f"{prefix} (data directory)"] = words
     return fields
 
 
-def _overlaps_directories(mount_path: str) -> bool:
+def _is_mount_over_consul_files(mount_path: str) -> bool:
+    """Return whether a mount path is, contains or is inside Consul's data or configuration directory."""
     path = posixpath.normpath(mount_path).rstrip("/") + "/"
-    return any(path.startswith(f"{directory}/") or f"{directory}/".startswith(path) for directory in _DIRECTORIES)
+    return any(path.startswith(f"{directory}/") or f"{directory}/".startswith(path) for directory in _CONSUL_DIRS)

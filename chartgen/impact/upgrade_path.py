@@ -52,6 +52,7 @@ def check_version_change(old: Servers, new: Servers) -> Iterator[Advice]:
 
 
 def _classify_downgrade(first: Version, last: Version) -> str:
+    """Return "patch-downgrade", "rollback" for a documented rollback path, or "downgrade"."""
     if first[:2] == last[:2]:
         return "patch-downgrade"
     documented = bundle.load_table("upgrades").get(_format_minor_version(first), {}).get("rolls_back_to")
@@ -72,6 +73,7 @@ def plan_upgrade_path(first: Version, last: Version, *, enterprise: bool) -> lis
 
 
 def _create_upgrade_step(stop: str) -> Step:
+    """Create the step that upgrades to one Consul version on the upgrade path, naming the chart to use."""
     later = " or a later patch" if stop.count(".") == 2 else ""
     if version := consul_versions.find_minor_version(stop):
         chart = f"a chart built with --consul {version}"
@@ -81,6 +83,7 @@ def _create_upgrade_step(stop: str) -> Step:
 
 
 def _parse_image_version(image: str) -> Version:
+    """Return the major, minor and patch numbers in an image's tag, or () if the tag is not a version."""
     match = _VERSION.match(image_name.get_tag(image))
     if match is None:
         return ()

@@ -89,7 +89,7 @@ class WorkloadIndex:
 
 
 def predict_workload_effects(change: Change, index: WorkloadIndex) -> Iterator[Effect]:
-    """Yield the effects of a changed workload."""
+    """Yield the pod restarts, scaling and PVC retention changes that a changed workload causes."""
     autoscaler = "" if _has_replicas(change.new) else index.autoscalers.get(change.title, "")
     scaling = _predict_scaling(change, index, autoscaler)
     if is_pod_template_changed(change):
@@ -118,9 +118,9 @@ def _describe_resumed_rollout(change: Change) -> str:
     """
     old, new = (get_map(normalize_object(as_map(data)), "spec") for data in (change.old, change.new))
     if change.kind != "StatefulSet":
-        is_resumed = _is_rollout_held(old) and not _is_rollout_held(new)
+        is_resumed = _is_rollout_paused(old) and not _is_rollout_paused(new)
         return "the rollout will resume and replace pods that still run an older revision" if is_resumed else ""
-    held, still_held, kept = _list_held_ordinals(old), _list_held_ordinals(new), _list_ordinals(new)
+    held, still_held, kept = _get_held_ordinals(old), _get_held_ordinals(new), _get_pod_ordinals(new)
     ordinals = range(max(held.start, kept.start, still_held.stop), min(held.stop, kept.stop))
     if not ordinals:
         return ""
@@ -130,20 +130,20 @@ def _describe_resumed_rollout(change: Change) -> str:
     return f"the rollout will continue and replace pods {last} to {first} if they still run an older revision"
 
 
-def _is_rollout_held(spec: Mapping[str, Any]) -> bool:
+def _is_rollout_paused(spec: Mapping[str, Any]) -> bool:
     return spec.get("paused") is True or get_map(spec, "updateStrategy").get("type") == "OnDelete"
 
 
-def _list_ordinals(spec: Mapping[str, Any]) -> range:
+def _get_pod_ordinals(spec: Mapping[str, Any]) -> range:
     """Return the ordinals of a StatefulSet's pods."""
     start, replicas = _coerce_int(get_map(spec, "ordinals").get("start")), _coerce_int(spec.get("replicas"))
     return range(start, start + replicas)
 
 
-def _list_held_ordinals(spec: Mapping[str, Any]) -> range:
+def _get_held_ordinals(spec: Mapping[str, Any]) -> range:
     """Return the ordinals of the pods that a StatefulSet's controller does not update."""
-    ordinals = _list_ordinals(spec)
-    if _is_rollout_held(spec):
+    ordinals = _get_pod_ordinals(spec)
+    if _is_rollout_paused(spec):
         return ordinals
     partition = _coerce_int(get_map(get_map(spec, "updateStrategy"), "rollingUpdate").get("partition"))
     return range(ordinals.start, min(ordinals.stop, partition))
@@ -154,6 +154,7 @@ def _coerce_int(value: Any) -> int:
 
 
 def _predict_pod_replacement(change: Change, index: WorkloadIndex, *, has_autoscaler: bool) -> Effect:
+    """Return the effect of a changed pod template: how the pods will be replaced, and any workaround."""
     old, spec = (get_map(normalize_object(as_map(data)), "spec") for data in (change.old, change.new))
     counts = [count for side in (old, spec) if isinstance(count := side.get("replicas"), int) and count]
     if has_autoscaler:
@@ -267,12 +268,12 @@ def predict_config_effect(change: Change, index: WorkloadIndex) -> Effect:
     restarting = [title for title in (*mounted, *at_start) if title in restarted]
     live, stale = ([title for title in titles if title not in restarted] for titles in (mounted, at_start))
     reasons = (
-        (restarting, "{} will read it when its pods restart in this upgrade"),
+        (restarting, "{} will read the new data when its pods restart in this upgrade"),
         (live, "the mounted files in {} will be updated within two minutes"),
-        (stale, "{} will read it only at the next pod restart, which this upgrade does not trigger"),
+        (stale, "{} will read the new data only at the next pod restart, which this upgrade does not trigger"),
     )
     reason = "; ".join(text.format(", ".join(titles)) for titles, text in reasons if titles)
-    return Effect("reloads", reason or "will take effect the next time it is read", source=source)
+    return Effect("reloads", reason or "will take effect the next time a program reads the data", source=source)
 
 
 def _map_config_references(workload: Mapping[str, Any]) -> dict[str, bool]:

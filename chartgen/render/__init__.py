@@ -27,7 +27,7 @@ _CACHE = TemplateCache()
 
 
 class RenderResult(NamedTuple):
-    """The result of rendering.
+    """The rendered objects and text files of a chart, and the Secrets that the release creates at run time.
 
     `secrets` are the names of the Secrets that the release's own jobs and controllers create. `text_files` are the
     files in the chart's `templates/` that are not objects, such as NOTES.txt (path → text).
@@ -139,6 +139,7 @@ def render(
 def _evaluate_conditions(
     templates: ValuesEnvironment, variables: Mapping[str, Any], reads: ReadTracker
 ) -> ComponentConditions:
+    """Evaluate the expressions in all `component.yaml` files, recording the values that each expression reads."""
     paths_by_name: dict[str, frozenset[KeyPath]] = {}
 
     def record_reads(name: str, value: Any) -> bool:
@@ -180,6 +181,7 @@ def _render_documents(
 def _render_crds(
     crd_files: Sequence[crds.CrdFile], variables: Mapping[str, Any], reads: Sequence[frozenset[KeyPath]]
 ) -> tuple[Document, ...]:
+    """Return a labeled document for each CRD. `reads` holds the value paths that each CRD depends on."""
     labels = variables["labels"]("crd")
     return tuple(
         replace(crds.build_crd_document(crd, labels), reads=read_paths)

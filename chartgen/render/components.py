@@ -51,6 +51,7 @@ def load_components() -> tuple[Component, ...]:
 
 
 def _read_component(directory: str, files: Iterable[str]) -> Component:
+    """Read a component from its directory's `component.yaml` and file names."""
     with open(f"{bundled_paths.TEMPLATES}/{directory}/{_DECLARATION}", "rb", buffering=0) as file:
         declaration: Any = yaml12.parse_yaml(file.read().decode())
     names = declaration.get("files", {})
@@ -115,7 +116,7 @@ def build_expressions_template() -> str:
 
 
 def format_condition_key(component: str, name: str) -> str:
-    """Return the key under which the reads of a component's condition are recorded."""
+    """Return the key of a component's condition in `ComponentConditions.reads`."""
     return f"{component}: {name}"
 
 

@@ -30,7 +30,7 @@ def check_name_overrides(view: Mapping[str, Any]) -> Iterator[Finding]:
 
 def convert_template_error(template: TemplateFile, error: Exception, view: Mapping[str, Any]) -> Finding:
     """Convert a template error to a finding at the failing line. `view` has the values that the template received."""
-    message, spans = str(error).split("\n")[0] or type(error).__name__, (_locate_error(error, template),)
+    message, spans = str(error).split("\n")[0] or type(error).__name__, (_locate_template_error(error, template),)
     if isinstance(error, scalar.UnwritableValueError):
         hint = "remove the character, or mount the value into the pod as a file"
         path, found = _find_value_path(error.text, view), scalar.format_inline_json(error.text)
@@ -42,7 +42,7 @@ def convert_template_error(template: TemplateFile, error: Exception, view: Mappi
     return Finding("template-error", message, spans=spans, hint=hint)
 
 
-def _locate_error(error: Exception, template: TemplateFile) -> Span:
+def _locate_template_error(error: Exception, template: TemplateFile) -> Span:
     """Return the location of the innermost template line in an error's traceback."""
     file, line = template.source, getattr(error, "lineno", 0) or 0
     for frame, number in traceback.walk_tb(error.__traceback__):

@@ -88,11 +88,14 @@ def _map_templates_to_workloads() -> Mapping[str, str]:
 
 def apply_pod_options(documents: Sequence[Document], pods: Mapping[str, Any] | None) -> tuple[Document, ...]:
     """Apply the values in `pods` to the documents. Raise `Rejected` if a value is invalid for a pod."""
-    return tuple(_apply_to_document(document, pods) for document in documents) if pods else tuple(documents)
+    return tuple(_apply_options_to_document(document, pods) for document in documents) if pods else tuple(documents)
 
 
 def merge_api_gateway_value(name: str, class_value: Any, pods: Mapping[str, Any] | None) -> Any:
-    """Merge the `pods` options for key `name` into the gateway class's value, which may be a YAML string."""
+    """Return `class_value`, the managed GatewayClass's value for `name`, merged with the matching `pods` options.
+
+    `class_value` may be a YAML string.
+    """
     for option in _iter_pod_options(pods or {}, API_GATEWAY):
         if option.name == name:
             class_value = _merge_option(
@@ -126,7 +129,8 @@ def _iter_pod_options(pods: Mapping[str, Any], workload: str) -> Iterator[_PodOp
             yield _PodOption((KEY, workload, name), value, takes_precedence=True)
 
 
-def _apply_to_document(document: Document, pods: Mapping[str, Any]) -> Document:
+def _apply_options_to_document(document: Document, pods: Mapping[str, Any]) -> Document:
+    """Return a document with the `pods` values merged into its pod template, if it has a pod template."""
     pod_path = find_template_path(document.head)
     reads = document.reads
     if (KEY,) in reads:
@@ -169,7 +173,7 @@ def _merge_option(option: _PodOption, current: Any) -> Any:
         message = f"{format_path(option.path)} cannot be merged with an install-time value"
         raise option.build_error(message, "remove this key, or set the other value at build time")
     if option.name in _LIST_MERGE_KEYS:
-        return _merge_items(option, current)
+        return _merge_list_items(option, current)
     if option.name == "containerSecurityContext" and current.get("privileged") and not option.takes_precedence:
         # most restrictions conflict with a privileged container
         return current
@@ -177,7 +181,7 @@ def _merge_option(option: _PodOption, current: Any) -> Any:
     return merging.merge_layers(current, value if option.takes_precedence else merging.merge_layers(value, current))
 
 
-def _merge_items(option: _PodOption, current: list[Any]) -> list[Any]:
+def _merge_list_items(option: _PodOption, current: list[Any]) -> list[Any]:
     """Merge the items of a `pods` value into a list, matching items by their merge key."""
     key = _LIST_MERGE_KEYS[option.name]
 
@@ -208,5 +212,5 @@ def _validate_labels(option: _PodOption, document: Document) -> None:
     selector = tree.get_value(document.head, ("spec", "selector", "matchLabels")) or {}
     for name in option.value:
         if name in _SELECTOR_LABELS or name in selector:
-            message = f"label {name} cannot be overridden: the {document.kind} or a Service uses it to select the pods"
+            message = f"cannot override label {name}: the {document.kind} or a Service selects the pods by this label"
             raise option.build_error(message, "use a different label name", name)

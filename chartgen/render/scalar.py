@@ -102,6 +102,7 @@ def is_shell_safe(text: str) -> bool:
 
 
 def _convert_for_shell(value: Any) -> str:
+    """Format a value as a string. Raise `UnwritableValueError` if the string has a control character or line break."""
     text = helm_scalar.format_go_value(value)
     if not is_shell_safe(text):
         message = f"a control character or line break in {format_inline_json(text)} cannot be passed to a shell command"

@@ -18,19 +18,20 @@ _CONTROLS = "[\x00-\x08\x0b-\x1f\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff\ud800-\u
 
 def format_block_yaml(value: Any, write: ScalarWriter = str) -> str:
     """Format `value` as block YAML. `write` transforms scalars, for example to turn placeholders into Helm actions."""
-    return _format_node(value, "", "", write) + "\n"
+    return _format_yaml_node(value, "", "", write) + "\n"
 
 
-def _format_node(value: Any, indent: str, prefix: str, write: ScalarWriter) -> str:
+def _format_yaml_node(value: Any, indent: str, prefix: str, write: ScalarWriter) -> str:
     """Format a node. The first line starts with `prefix` (its key or dash), and all others with `indent`."""
     if value and isinstance(value, dict):
-        return _format_map(value, indent, prefix, write)
+        return _format_yaml_map(value, indent, prefix, write)
     if value and isinstance(value, list):
-        return _format_list(value, indent, prefix, write)
-    return prefix + (_format_string(value, indent, write) if isinstance(value, str) else format_inline_json(value))
+        return _format_yaml_list(value, indent, prefix, write)
+    return prefix + (_format_yaml_string(value, indent, write) if isinstance(value, str) else format_inline_json(value))
 
 
-def _format_map(value: dict[Any, Any], indent: str, prefix: str, write: ScalarWriter) -> str:
+def _format_yaml_map(value: dict[Any, Any], indent: str, prefix: str, write: ScalarWriter) -> str:
+    """Format a nonempty map as block YAML. The first line starts with `prefix`, and all others with `indent`."""
     lines = []
     child_indent = indent + "  "
     for key, item in value.items():
@@ -38,24 +39,25 @@ def _format_map(value: dict[Any, Any], indent: str, prefix: str, write: ScalarWr
         if is_entries_placeholder(key):
             lines.append(_format_entries_action(prefix, indent, key, write))
         elif len(name) > _MAX_KEY_LENGTH:
-            lines.append(f"{prefix}? {name}\n{_format_node(item, child_indent, indent + ': ', write)}")
+            lines.append(f"{prefix}? {name}\n{_format_yaml_node(item, child_indent, indent + ': ', write)}")
         elif item and isinstance(item, dict):
-            lines.append(f"{prefix}{name}:\n{_format_map(item, child_indent, child_indent, write)}")
+            lines.append(f"{prefix}{name}:\n{_format_yaml_map(item, child_indent, child_indent, write)}")
         elif item and isinstance(item, list):
-            lines.append(f"{prefix}{name}:\n{_format_list(item, indent, indent, write)}")
+            lines.append(f"{prefix}{name}:\n{_format_yaml_list(item, indent, indent, write)}")
         else:
-            lines.append(_format_node(item, child_indent, f"{prefix}{name}: ", write))
+            lines.append(_format_yaml_node(item, child_indent, f"{prefix}{name}: ", write))
         prefix = indent
     return "\n".join(lines)
 
 
-def _format_list(value: list[Any], indent: str, prefix: str, write: ScalarWriter) -> str:
+def _format_yaml_list(value: list[Any], indent: str, prefix: str, write: ScalarWriter) -> str:
+    """Format a nonempty list as block YAML. The first line starts with `prefix`, and all others with `indent`."""
     lines = []
     for entry in value:
         if is_entries_placeholder(entry):
             lines.append(_format_entries_action(prefix, indent, entry, write))
         else:
-            lines.append(_format_node(entry, indent + "  ", prefix + "- ", write))
+            lines.append(_format_yaml_node(entry, indent + "  ", prefix + "- ", write))
         prefix = indent
     return "\n".join(lines)
 
@@ -65,7 +67,8 @@ def _format_entries_action(prefix: str, indent: str, entry: str, write: ScalarWr
     return f"{prefix if prefix.strip() else indent}{{{{- {write(entry)} | nindent {len(indent)} }}}}"
 
 
-def _format_string(value: str, indent: str, write: ScalarWriter) -> str:
+def _format_yaml_string(value: str, indent: str, write: ScalarWriter) -> str:
+    """Format a string as a plain YAML scalar if possible, and otherwise as a literal block or in double quotes."""
     if helm_scalar.can_omit_quotes(value):
         return value
     if "\n" in value and _can_use_literal_block(value) and not can_yield_more_than("lines", value):

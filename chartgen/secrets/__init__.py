@@ -3,5 +3,5 @@
 - `policy` decides whether a value is secret, by its name or its content.
 - `search` applies the policy to data, and to text such as JSON, HCL, shell scripts and `--set` flags.
 - `redact` replaces secrets in data and text with their length; `findings` does the same for findings.
-- `conceal` also hides free-form values, for output that is published.
+- `conceal` also redacts free-form values, for output that is published.
 """

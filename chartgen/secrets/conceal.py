@@ -1,4 +1,4 @@
-"""Hide free-form values in output that is published: pull request comments, change lists, READMEs and HTML reports.
+"""Redact free-form values in output that is published: pull request comments, change lists, READMEs and HTML reports.
 
 A secret under an unrelated name cannot be recognized, so these values are shown only if the policy knows them to be
 harmless.
@@ -23,13 +23,13 @@ _LINE_END = " \t\"',\\{}[]|⋯"
 
 
 def conceal(data: Any, keys: KeyPath = ()) -> Any:
-    """Return data without its secrets, and without the free-form values that are not known to be harmless."""
-    return _conceal_node(redact(data, keys), keys)
+    """Redact the secrets in data, and every free-form value (such as an environment variable) that may be secret."""
+    return _redact_free_form(redact(data, keys), keys)
 
 
 def has_free_form(data: Any, keys: KeyPath) -> bool:
-    """Return whether data has a free-form value that must not be published."""
-    return bool(_conceal_node(data, keys) != data)
+    """Return whether data has a free-form value, such as an environment variable, that must not be published."""
+    return bool(_redact_free_form(data, keys) != data)
 
 
 def conceal_line(line: str, keys: KeyPath) -> str:
@@ -43,17 +43,18 @@ def conceal_line(line: str, keys: KeyPath) -> str:
     return match["start"] + describe_length(len(value)) + match["value"][len(value) :]
 
 
-def _conceal_node(node: Any, keys: KeyPath) -> Any:
+def _redact_free_form(node: Any, keys: KeyPath) -> Any:
+    """Recursively replace each free-form value with its length, unless the value is known to be harmless."""
     if isinstance(node, Mapping):
-        return {key: _conceal_node(item, (*keys, *get_entry_names(node, key))) for key, item in node.items()}
+        return {key: _redact_free_form(item, (*keys, *get_entry_names(node, key))) for key, item in node.items()}
     if isinstance(node, list):
-        return [_conceal_node(item, keys) for item in node]
+        return [_redact_free_form(item, keys) for item in node]
     if node is None or not is_free_form(keys) or is_publishable(keys, str(node)):
         return node
     if str(node).lstrip().startswith("{"):
         with suppress(ValueError):
             parsed = json.loads(node)
-            concealed = _conceal_node(parsed, keys)
+            concealed = _redact_free_form(parsed, keys)
             return node if concealed == parsed else json.dumps(concealed, ensure_ascii=False)
     if "\n" in str(node).strip() or keys[-1] in ("args", "command"):
         return "\n".join(conceal_line(line, keys) for line in str(node).split("\n"))

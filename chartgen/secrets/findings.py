@@ -1,4 +1,4 @@
-"""Remove secrets from findings.
+"""Redact secrets in findings.
 
 A message may quote a value without its name, so the secrets are first collected from the input and then searched for
 in the finding. Fixes and the edits of hints stay complete, because they are applied to files and never printed.
@@ -104,6 +104,7 @@ def _find_secrets_in_hint(hint: str) -> Iterator[Secret]:
 
 
 def _is_about_secret(finding: Finding, secret: Secret) -> bool:
+    """Return whether a finding's key path is at, above or below the path of a secret."""
     shared = min(len(secret.path), len(finding.path))
     return shared > 0 and secret.path[:shared] == finding.path[:shared]
 
@@ -119,6 +120,8 @@ def _collect_quoted_forms(secret: str) -> set[str]:
 
 
 def _redact_fields(finding: Finding, secrets: Sequence[str]) -> Finding:
+    """Return a finding with the secrets redacted from its message, path, source lines, values and hint."""
+
     def redact_known(text: str) -> str:
         return _redact_secrets(text, secrets, describe_length)
 

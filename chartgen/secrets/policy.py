@@ -83,12 +83,12 @@ _PUBLISHABLE_VALUE = rf"(?i:true|false|null)?|-?\d{{1,5}}(?:ms|[smh])?|{REDACTED
 
 
 def is_free_form(keys: Sequence[str | int]) -> bool:
-    """Return whether the keys lead into a place with arbitrary content, such as environment variables or a script."""
+    """Return whether a key path is inside a value with arbitrary content, such as `env`, `command` or `extraConfig`."""
     return any(re.fullmatch(_FREE_FORM_KEY, str(key)) for key in keys)
 
 
 def is_publishable(keys: Sequence[str | int], value: str) -> bool:
-    """Return whether a value in a free-form place is known to be harmless."""
+    """Return whether a free-form value is known to be harmless, such as a boolean, a duration or a log level."""
     name = next((key for key in reversed(keys) if isinstance(key, str) and key != "value"), "")
     is_word = re.fullmatch(r"[\w./:@-]+", value) is not None
     return bool(re.fullmatch(_PUBLISHABLE_VALUE, value) or (is_word and re.fullmatch(_PUBLISHABLE_NAME, name)))
@@ -141,6 +141,7 @@ def _is_placeholder(value: str) -> bool:
 
 
 def _is_secret_name(name: str) -> bool:
+    """Return whether a key or variable name, such as `apiKey` or `DB_PASSWORD`, indicates a secret."""
     words = re.sub(r"(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])|-", "_", name).lower().strip("_0123456789")
     if re.match(_BOOLEAN_PREFIX, words) and not name.isupper():
         return False

@@ -22,7 +22,7 @@ def is_redacted(value: Any) -> bool:
 
 def redact(data: Any, keys: KeyPath = ()) -> Any:
     """Return data or text with its secrets redacted. `keys` is the key path of `data`, which can make it secret."""
-    return _replace_secrets(data, find_secrets(data, keys), _describe_secret)
+    return _replace_secrets(data, find_secrets(data, keys), _format_redacted_secret)
 
 
 def redact_text(text: str) -> str:
@@ -39,7 +39,7 @@ def redact_words(message: str, words: Iterable[str]) -> str:
 
 def redact_lines(text: str) -> str:
     """Return the text of a file without its secrets, preserving line numbers."""
-    return str(_replace_secrets(text, find_secrets(text), _describe_lines))
+    return str(_replace_secrets(text, find_secrets(text), _format_redacted_lines))
 
 
 def redact_change(old: Any, new: Any, keys: KeyPath = ()) -> tuple[Any, Any]:
@@ -48,22 +48,26 @@ def redact_change(old: Any, new: Any, keys: KeyPath = ()) -> tuple[Any, Any]:
     kept = {(secret.path, secret.name, secret.text) for secret in before}
     lengths = {(secret.path, secret.name, len(secret.text)) for secret in before}
 
-    def describe(secret: Secret) -> str:
+    def format_new_secret(secret: Secret) -> str:
         path, name, text, _ = secret
         return describe_length(len(text), changed=(path, name, text) not in kept and (path, name, len(text)) in lengths)
 
-    return _replace_secrets(old, before, _describe_secret), _replace_secrets(new, find_secrets(new, keys), describe)
+    return _replace_secrets(old, before, _format_redacted_secret), _replace_secrets(
+        new, find_secrets(new, keys), format_new_secret
+    )
 
 
-def _describe_secret(secret: Secret) -> str:
+def _format_redacted_secret(secret: Secret) -> str:
     return describe_length(len(secret.text))
 
 
-def _describe_lines(secret: Secret) -> str:
+def _format_redacted_lines(secret: Secret) -> str:
+    """Return a secret with the content of each line replaced by its length."""
     return re.sub(r"\S(?:.*\S)?", lambda line: describe_length(len(line[0])), secret.text)
 
 
 def _replace_secrets(data: Any, secrets: Iterable[Secret], describe: Callable[[Secret], str]) -> Any:
+    """Return data with each of `secrets` replaced by the result of `describe`. The input is not modified."""
     by_path: dict[KeyPath, list[Secret]] = defaultdict(list)
     for secret in secrets:
         by_path[secret.path].append(secret)

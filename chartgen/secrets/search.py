@@ -68,6 +68,7 @@ def get_entry_names(parent: Any, key: str | int) -> tuple[str, ...]:
 
 
 def _walk_secrets(node: Any, path: KeyPath, keys: tuple[str, ...]) -> Iterator[Secret]:
+    """Recursively yield the secrets under `node`. `keys` are the names that determine whether a value is secret."""
     if isinstance(node, (Mapping, list)):
         for key, item in node.items() if isinstance(node, Mapping) else enumerate(node):
             yield from _walk_secrets(item, (*path, key), (*keys, *get_entry_names(node, key)))
@@ -84,7 +85,7 @@ def _walk_secrets(node: Any, path: KeyPath, keys: tuple[str, ...]) -> Iterator[S
 
 
 def _scan_json(text: str, keys: tuple[str, ...]) -> Iterator[tuple[int, int, str]]:
-    """Yield the strings that are secret in the parsed form of a JSON object, which is the form that rules check."""
+    """Yield the start, end and name of each secret in a JSON object, found by parsing the JSON as the rules do."""
     try:
         secrets = [*_walk_secrets(json.loads(text), (), keys)] if text.lstrip().startswith("{") else []
     except (ValueError, RecursionError):
@@ -128,7 +129,7 @@ def _is_assignment(match: re.Match[str]) -> bool:
         return following not in "-\\|&;<>"
     if match["quote"]:
         return match["typo"] == ":" or following == '"'
-    return name.isupper() and (match["typo"] == ":" or not _read_line_before(text, match.start()).strip())
+    return name.isupper() and (match["typo"] == ":" or not _get_line_prefix(text, match.start()).strip())
 
 
 def _get_assignment_name(match: re.Match[str]) -> str:
@@ -153,7 +154,7 @@ def _locate_assigned_value(match: re.Match[str]) -> tuple[int, int, bool]:
     """Return the start and end offsets of an assignment's value, and whether the value has nested entries."""
     text, start = match.string, match.end()
     if header := re.compile(_BLOCK_HEADER).match(text, start):
-        indent = len(_read_line_before(text, match.start()).rstrip("\"'"))
+        indent = len(_get_line_prefix(text, match.start()).rstrip("\"'"))
         block = re.compile(rf"(?:\s*?\n(?: {{{indent + 1}}}| {{{indent}}}- ).*)*+").match(text, header.end())
         content = block[0].lstrip() if block else ""
         end = block.end() if block else header.end()
@@ -181,5 +182,5 @@ def _find_closing_bracket(text: str, start: int) -> int:
     return len(text)
 
 
-def _read_line_before(text: str, offset: int) -> str:
+def _get_line_prefix(text: str, offset: int) -> str:
     return text[text.rfind("\n", 0, offset) + 1 : offset]

@@ -48,7 +48,7 @@ class Transforms(NamedTuple):
 
 
 class KeptBaseline(NamedTuple):
-    """The objects of a baseline that a chart keeps.
+    """The baseline objects whose formatting a chart preserves.
 
     `objects` are the objects that later builds need, and `sha256` is their order-independent digest. `total` is the
     number of objects in the chart that keep the baseline's formatting.

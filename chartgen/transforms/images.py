@@ -92,7 +92,9 @@ def read_digests(path: str) -> DigestsFile:
         parts = parse_reference(key)
         if parts is None or parts.digest:
             errors.append(
-                create_input_error(parsed, (key,), "key is not a tagged image", "bad-digests", expected=_EXAMPLE)
+                create_input_error(
+                    parsed, (key,), "key must be an image name with a tag", "bad-digests", expected=_EXAMPLE
+                )
             )
         elif not isinstance(digest, str) or not re.fullmatch(_DIGEST, digest):
             message, found_text = f"invalid digest for {key}", str(digest)[:100]
@@ -112,7 +114,7 @@ def read_digests(path: str) -> DigestsFile:
 
 
 class _ImageRenamer:
-    """A renamer that computes the new names of images and records their original names."""
+    """Computes the mirrored and pinned name of each image, and records the original names."""
 
     def __init__(self, renaming: ImageRewrite) -> None:
         self.renaming = renaming
@@ -166,14 +168,14 @@ def rewrite_in_values(effective: Mapping[str, Any], renaming: ImageRewrite) -> t
     """
     renamer, spans = _ImageRenamer(renaming), dict[KeyPath, Span]()
 
-    def rename(use: ImageOccurrence) -> str:
+    def rename_occurrence(use: ImageOccurrence) -> str:
         mirrored = renamer.apply_mirror(use.image)
         pinned = renamer.apply_digest(mirrored, use.image)
         if pinned != mirrored and (span := renamer.locate_digest(use.image)):
             spans[use.path] = span
         return pinned
 
-    new_values = images.rewrite_image_strings(effective, rename)
+    new_values = images.rewrite_image_strings(effective, rename_occurrence)
     mirrored = tuple((path, text) for path, text in new_values.items() if path not in spans)
     pinned = tuple((path, text) for path, text in new_values.items() if path in spans)
     file = renaming.digests.source.name if renaming.digests is not None else ""
@@ -219,7 +221,7 @@ def rewrite_in_documents(
         if marks:
             document = replace(document, head=data, changed_fields=(*document.changed_fields, *marks))
         new_documents.append(document)
-    findings = [] if renaming.known else [*_check_images(objects_by_image, renamer, sources)]
+    findings = [] if renaming.known else [*_check_renamed_images(objects_by_image, renamer, sources)]
     renamed = renaming.known or {
         before: new for new in sorted(objects_by_image) for before in sorted(renamer.original_names.get(new, ()))
     }
@@ -251,9 +253,10 @@ def abbreviate_digest(text: str) -> str:
     return f"{text[:_SHORT_DIGEST_LENGTH]}…" if re.fullmatch(_DIGEST, text) else text
 
 
-def _check_images(
+def _check_renamed_images(
     objects_by_image: Mapping[str, Sequence[str]], renamer: _ImageRenamer, sources: Sequence[Source]
 ) -> Iterator[Finding]:
+    """Report images with an install-time name, a name collision in the mirror, or a missing or conflicting digest."""
     digests = renamer.renaming.digests
     own_sources = (f"--mirror {renamer.renaming.mirror}", digests.source.name if digests is not None else "")
     user_sources = [candidate for candidate in sources if candidate.name not in own_sources]
@@ -303,8 +306,9 @@ def _find_value_path(image: str, sources: Sequence[Source]) -> KeyPath:
 
 
 def _suggest_similar_image(image: str, digests: DigestsFile) -> str:
+    """Return a hint suffix that names the most similar image in the digests file, or "" if no image is similar."""
     closest = suggest.find_closest(image, [key for _, key in digests.entries.values()])
-    return f"; the file lists {closest}" if closest else ""
+    return f"; the most similar image in the file is {closest}" if closest else ""
 
 
 def _format_object_names(objects: Sequence[str]) -> str:

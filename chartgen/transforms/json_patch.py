@@ -35,7 +35,7 @@ def apply_json_patch(data: Any, operations: Sequence[Any], name: str, origins: O
             # each copy can double the object
             size += sum(1 for _ in tree.walk(tree.get_value(data, _resolve_existing_path(data, operation["from"]))))
             if size > MAX_OBJECT_VALUES:
-                message = f"the copy operations make {name} too large"
+                message = f"the copy operations will make {name} too large"
                 raise PatchError((index,), message, expected=f"at most {MAX_OBJECT_VALUES} values in the object")
         try:
             for key in get_pointer_keys(operation):
@@ -48,7 +48,7 @@ def apply_json_patch(data: Any, operations: Sequence[Any], name: str, origins: O
             raise PatchError((index,), message, _format_value(operation.get("value")), _format_value(actual)) from None
         except (jsonpatch.JsonPatchException, jsonpointer.JsonPointerException, TypeError, KeyError):
             missing = operation[get_pointer_keys(operation)[-1]] or pointer
-            message = f"{operation['op']} failed: {name} has no {missing}"
+            message = f"{operation['op']} failed: {name} has no field {missing}"
             raise PatchError((index,), message, _describe_nearest_node(data, missing), missing) from None
         if operation["op"] == "move":
             origins.append((_find_changed_path(data, operation["from"]), (index,)))

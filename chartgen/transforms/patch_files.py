@@ -97,7 +97,7 @@ def _create_patch(parsed: Source, path: KeyPath) -> Patch:
 def _validate_section(
     parsed: Source, key: str, example: str, check: Callable[[Source, KeyPath, Any], Iterable[Finding]]
 ) -> Iterator[Finding]:
-    """Validate that a section is a nonempty list, and validate each entry with `check`."""
+    """Report a section that is not a nonempty list, or else the findings of `check` for each entry."""
     entries = parsed.data.get(key)
     if not isinstance(entries, list) or not entries:
         yield create_input_error(parsed, (key,), f"{key} must be a nonempty list", expected=example)
@@ -121,7 +121,7 @@ def create_input_error(parsed: Source, path: KeyPath, message: str, code: str = 
 
 
 def _validate_patch(parsed: Source, path: KeyPath, entry: Any) -> Iterator[Finding]:
-    """Validate the structure of a patch."""
+    """Report a patch's unknown keys, missing target, and malformed `merge` or `json` body."""
     if not isinstance(entry, dict):
         yield create_input_error(parsed, path, "a patch must be a map", expected=_PATCH_EXAMPLE)
         return
@@ -138,20 +138,23 @@ def _validate_patch(parsed: Source, path: KeyPath, entry: Any) -> Iterator[Findi
             parsed, (*path, "namespace"), "namespace must be a string", found=str(entry["namespace"])
         )
     if ("merge" in entry) == ("json" in entry):
-        yield create_input_error(parsed, path, "patch must have exactly one of merge and json", expected=_PATCH_EXAMPLE)
+        yield create_input_error(
+            parsed, path, "patch must have exactly one of `merge` and `json`", expected=_PATCH_EXAMPLE
+        )
     elif "merge" in entry:
         if not isinstance(entry["merge"], dict) or not entry["merge"]:
             yield create_input_error(
-                parsed, (*path, "merge"), "merge must be a partial object", expected="a nonempty map"
+                parsed, (*path, "merge"), "`merge` must be a partial object", expected="a nonempty map"
             )
     elif not isinstance(entry["json"], list) or not entry["json"]:
         example = "such as [{op: add, path: /spec/x, value: 1}]"
-        yield create_input_error(parsed, (*path, "json"), "json must be a list of operations", expected=example)
+        yield create_input_error(parsed, (*path, "json"), "`json` must be a list of operations", expected=example)
     else:
         yield from _validate_operations(parsed, (*path, "json"), entry["json"])
 
 
 def _validate_operations(parsed: Source, path: KeyPath, operations: list[Any]) -> Iterator[Finding]:
+    """Report JSON patch operations that are malformed or have an invalid JSON pointer."""
     import jsonpatch
     import jsonpointer
 

@@ -75,7 +75,7 @@ def apply_patches(
     for patch in (patch for file in files for patch in file.patches):
         body = _convert_helm_expressions(patch.body, names)
         try:
-            indexes = _find_targets(patch, current)
+            indexes = _find_patch_targets(patch, current)
         except Rejected as rejected:
             findings += rejected.diagnostics
             continue
@@ -108,7 +108,7 @@ def apply_patches(
 
 
 def _create_changed_field(patch: Patch, path: KeyPath, patch_path: KeyPath) -> ChangedField:
-    """Return a record that the patch entry at `patch_path` changed the field at `path`."""
+    """Return a `ChangedField` for `path`, attributed to the line of `patch_path` in the patch file."""
     span = patch.locate(patch_path)
     return ChangedField(path, f"{span.source}:{span.line}", span)
 
@@ -201,7 +201,7 @@ def _format_title(document: Document) -> str:
     return f"{document.kind}/{PLACEHOLDER.sub('RELEASE-consul', document.name)}"
 
 
-def _find_targets(patch: Patch, documents: Mapping[int, Document]) -> list[int]:
+def _find_patch_targets(patch: Patch, documents: Mapping[int, Document]) -> list[int]:
     """Return the indexes of the objects that a patch applies to.
 
     Raise `Rejected` if no object matches, or if a name without `*` is ambiguous.
@@ -233,7 +233,7 @@ def _find_targets(patch: Patch, documents: Mapping[int, Document]) -> list[int]:
     )
     message = f"ambiguous patch: several objects are named {patch.name}"
     raise _create_target_error(
-        patch, "name", message, candidates, "specify the namespace, or use * to patch all of them"
+        patch, "name", message, candidates, "specify the namespace, or use * to patch every match"
     )
 
 
@@ -242,6 +242,7 @@ def _get_namespace(document: Document) -> str:
 
 
 def _create_target_error(patch: Patch, key: str, message: str, found: str, hint: str) -> Rejected:
+    """Create the error for a patch without a unique target, located at the patch's `key`."""
     spans = (patch.source.spans.get((*patch.path, key), patch.locate()),)
     return Rejected([Finding("patch-without-object", message, spans=spans, found=found, hint=hint)])
 
@@ -268,6 +269,7 @@ def _compute_digest(text: str) -> str:
 
 
 def _update_pod_checksums(document: Document, patched: Sequence[tuple[str, str]]) -> Document:
+    """Mix the digests of the patched ConfigMaps and Secrets that a pod uses into the pod's checksum annotations."""
     template = find_template_path(document.head)
     if template is None:
         return document
@@ -294,6 +296,7 @@ def _salt_checksums(annotations: Any, salt: str) -> Any:
 
 
 def _salt_checksum(checksum: Any, salt: str) -> str:
+    """Return the SHA-256 digest of a checksum and a salt, as a Helm expression if the checksum is install-time."""
     # only the checksum of a ConfigMap with install-time values ends like this
     if any(expression.text.endswith("| sha256sum") for expression in decode_placeholders(str(checksum))):
         return make_placeholder(f'print {convert_to_go_expression(checksum)} "{salt}" | sha256sum')

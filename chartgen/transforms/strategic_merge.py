@@ -51,6 +51,7 @@ def _merge_node(data: Any, patch: Any, path: KeyPath, patch_path: KeyPath, kind:
 def _merge_map(
     data: dict[Any, Any], patch: dict[Any, Any], path: KeyPath, patch_path: KeyPath, kind: str, origins: Origins
 ) -> Any:
+    """Merge a patch map into `data` key by key, applying its directives. Return `DELETED` for `$patch: delete`."""
     directive = patch.get(_DIRECTIVE)
     if directive == "delete":
         return DELETED
@@ -88,6 +89,7 @@ def _merge_map(
 def _merge_list(
     data: list[Any], patch: list[Any], path: KeyPath, patch_path: KeyPath, kind: str, origins: Origins
 ) -> list[Any]:
+    """Merge a patch list into `data` by the list's merge key, or replace a list that has no merge key."""
     # `- $patch: replace` replaces the whole list with the other items
     if {_DIRECTIVE: "replace"} in patch:
         kept = [patch_index for patch_index, item in enumerate(patch) if item != {_DIRECTIVE: "replace"}]

@@ -8,7 +8,7 @@
 - fields: "a [string"
   says: "things.yaml:10: missing ] in “a [string”"
 - fields: "a any 1..2"
-  says: "things.yaml:10: the range 1..2 requires a type with limits in “a any 1..2”"
+  says: "things.yaml:10: the range 1..2 requires a string, array, object or numeric type in “a any 1..2”"
 - fields: "a string = "
   says: "things.yaml:10: unexpected “=” in “a string =”"
 - fields: "a string = $b"

@@ -25,7 +25,7 @@ def test_outdated_files_are_updated_and_surplus_files_deleted(
         generator, "GENERATORS", (lambda: {"docs/reference/rules/one.md": "one\n", "docs/other.md": "two\n"},)
     )
     monkeypatch.setattr(generator, "_build_quickstart", dict)
-    monkeypatch.setattr(lint_sources, "find_errors", list)
+    monkeypatch.setattr(lint_sources, "find_source_errors", list)
     gone = tmp_path / "docs/reference/rules/gone.md"
     gone.parent.mkdir(parents=True)
     gone.write_text("of a rule that is no more")
@@ -47,7 +47,7 @@ def test_outdated_files_are_updated_and_surplus_files_deleted(
 def test_nothing_is_generated_from_sources_with_mistakes(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    monkeypatch.setattr(lint_sources, "find_errors", lambda: ["schema/a.yaml: a.b has no type"])
+    monkeypatch.setattr(lint_sources, "find_source_errors", lambda: ["schema/a.yaml: a.b has no type"])
     monkeypatch.setattr(generator, "GENERATORS", (lambda: pytest.fail("generated"),))
     assert generator.main([]) == 1
     assert capsys.readouterr().err == "schema/a.yaml: a.b has no type\n"

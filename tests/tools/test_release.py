@@ -21,11 +21,11 @@ def test_missing_steps_are_listed(checkout: Path) -> None:
     (checkout / "CHANGELOG.md").write_text("## 7.1.0 (unreleased)\n\n## 7.0.0 (2026-01-31)\n")
     text = "\n".join(find_blockers(checkout, "7.1.0"))
     assert "pyproject.toml has no [project.urls]" in text
-    assert "the section 7.1.0 has no date" in text
+    assert "section 7.1.0 has no date" in text
     assert "1 uncommitted change(s)" in text
     assert "no section 7.2.0" in "\n".join(find_blockers(checkout, "7.2.0"))
     git(checkout, "tag", "v7.1.0")
-    assert "the tag v7.1.0 already exists" in find_blockers(checkout, "7.1.0")
+    assert "the tag v7.1.0 already exists; increase the version number" in find_blockers(checkout, "7.1.0")
 
 
 def test_a_complete_release_has_no_obstacles(checkout: Path) -> None:

@@ -179,13 +179,13 @@ def test_helm_rejects_invalid_values(chart: Path, values: dict[str, Any], told: 
     ids=["alone", "with siblings"],
 )
 def test_reference_is_rewritten_for_draft_07(beside: dict[str, Any], expected: dict[str, Any]) -> None:
-    built = schema_build._build_node({"$ref": "#/$defs/amount", **beside}, {"amount": {"type": "integer"}})
+    built = schema_build._build_schema_node({"$ref": "#/$defs/amount", **beside}, {"amount": {"type": "integer"}})
     assert built.items() >= expected.items()
 
 
 def test_definition_takes_the_defaults_of_its_use() -> None:
     definition = {"properties": {"a": {"type": "string"}, "b": {"type": "string"}}}
-    built = schema_build._build_node({"$ref": "#/$defs/pair", "default": {"a": "x"}}, {"pair": definition})
+    built = schema_build._build_schema_node({"$ref": "#/$defs/pair", "default": {"a": "x"}}, {"pair": definition})
     assert built["properties"]["a"]["default"] == "x"
     assert "default" not in built and "default" not in built["properties"]["b"]
     assert built["additionalProperties"] is False
@@ -193,7 +193,7 @@ def test_definition_takes_the_defaults_of_its_use() -> None:
 
 def test_default_without_a_property_is_an_error() -> None:
     with pytest.raises(KeyError, match="lost"):
-        schema_build._build_node({"properties": {"a": {}}, "default": {"lost": 1}}, {})
+        schema_build._build_schema_node({"properties": {"a": {}}, "default": {"lost": 1}}, {})
 
 
 @pytest.mark.parametrize(

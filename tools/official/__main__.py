@@ -17,13 +17,13 @@ from tools.official import charts, defaults, objects, report, trials
     "files",
     multiple=True,
     type=click.Path(exists=True, dir_okay=False),
-    help="Also compare with this values file.",
+    help="Also render both charts with this values file.",
 )
-@click.option("--all", "show_all", is_flag=True, help="Show all rows.")
+@click.option("--all", "show_all", is_flag=True, help="List every difference instead of truncating long sections.")
 @click.option(
     "--consul",
     type=click.Choice([*consul_versions.load_supported_versions()]),
-    help="Compare with this Consul version.",
+    help="Compile for this Consul version instead of the official chart's version.",
 )
 @click.argument("names", metavar="[CHART]...", nargs=-1)
 def main(names: Sequence[str], files: Sequence[str], *, show_all: bool, consul: str | None) -> None:
@@ -41,6 +41,7 @@ def main(names: Sequence[str], files: Sequence[str], *, show_all: bool, consul: 
 
 
 def _resolve_charts(names: Sequence[str]) -> list[Path]:
+    """Return the paths of the charts given by path or version, or of all downloaded charts if `names` is empty."""
     if names:
         return [Path(name) if Path(name).exists() else _find_chart_by_version(name) for name in names]
     if downloaded := charts.find_charts():
@@ -49,6 +50,7 @@ def _resolve_charts(names: Sequence[str]) -> list[Path]:
 
 
 def _find_chart_by_version(name: str) -> Path:
+    """Return the path of a downloaded chart version. Raise `click.UsageError` if it is not downloaded."""
     if not name.replace(".", "").isdecimal():
         raise click.UsageError(f"{name} is neither an existing path nor a chart version")
     if path := charts.find_charts().get(name):

@@ -51,7 +51,7 @@ def describe_missing_chart(version: str = "") -> str:
     directory = get_directory()
     subject, flag = (f"official chart {version}", f" --version {version}") if version else ("official chart", "")
     return (
-        f"no {subject} in {directory}; set {DIRECTORY_VARIABLE} to another directory, or download it:\n"
+        f"no {subject} in {directory}; set {DIRECTORY_VARIABLE} to another directory, or download the chart:\n"
         f"  mkdir -p {directory} && helm pull consul --repo {_REPOSITORY}{flag} --destination {directory}"
     )
 
@@ -97,6 +97,7 @@ class OfficialChart:
         return [*self._iter_objects(values)]
 
     def _iter_objects(self, values: Mapping[str, Any]) -> Iterator[tuple[str, Mapping[str, Any]]]:
+        """Render the chart with Helm's engine and yield a (template, object) pair for each object."""
         from helm_python import HelmError, _native
 
         options = {"name": RELEASE, "namespace": NAMESPACE, "is_upgrade": False, "is_install": True}

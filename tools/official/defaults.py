@@ -62,6 +62,7 @@ def compare_defaults(official: Mapping[str, Any], consul_version: str) -> list[D
 def _compare_sections(
     official: Mapping[str, Any], chartgen: Mapping[str, Any], path: KeyPath
 ) -> Iterator[DefaultDifference]:
+    """Recursively yield the keys that only one chart has, and the keys whose defaults differ."""
     for key in {**official, **chartgen}:
         key_path = (*path, key)
         official_value, chartgen_value = official.get(key), chartgen.get(key)

@@ -43,7 +43,7 @@ class TrialResult(NamedTuple):
 
 
 def run_trials(chart: Path, consul_version: str, trials: Sequence[Trial]) -> list[TrialResult]:
-    """Run the trials against a chart in parallel, and return their results in order."""
+    """Render both charts with each trial's values in parallel, and return the results in order."""
     results = []
     # A forked process would wait forever for the threads of Helm's engine, which it does not inherit.
     # With the default threshold, the garbage collector keeps rescanning the cached objects.
@@ -67,7 +67,7 @@ def _run_trial(chart: Path, consul_version: str, trial: Trial) -> TrialResult:
 def compare_trial(official: OfficialChart, trial: Trial, consul_version: str) -> TrialResult:
     """Render both charts with a trial's values and compare their objects."""
     values, outcome = compile_trial(trial, official.defaults, consul_version)
-    chartgen_objects, chartgen_error = _render_chartgen(outcome)
+    chartgen_objects, chartgen_error = _render_chartgen_objects(outcome)
     try:
         official_objects = official.render(values)
     except RenderError as error:
@@ -83,17 +83,17 @@ def compare_trial(official: OfficialChart, trial: Trial, consul_version: str) ->
     return TrialResult(trial.name, values, differences=tuple(differences))
 
 
-def _render_chartgen(outcome: Chart | Rejected) -> tuple[list[tuple[str, Mapping[str, Any]]], str]:
+def _render_chartgen_objects(outcome: Chart | Rejected) -> tuple[list[tuple[str, Mapping[str, Any]]], str]:
     """Return a compiled chart's (template, object) pairs, and the error codes if the values were rejected."""
     if isinstance(outcome, Rejected):
-        return [], _summarize_rejection(outcome)
+        return [], _format_error_codes(outcome)
     try:
         return [*outcome.objects(RELEASE, NAMESPACE)], ""
     except Rejected as rejected:
-        return [], _summarize_rejection(rejected)
+        return [], _format_error_codes(rejected)
 
 
-def _summarize_rejection(rejected: Rejected) -> str:
+def _format_error_codes(rejected: Rejected) -> str:
     return ", ".join(dict.fromkeys(finding.code for finding in rejected.diagnostics if finding.severity == "error"))
 
 
@@ -106,6 +106,7 @@ _ObjectIndex = dict[object_diff.ObjectIdentity, _RenderedObject]
 
 
 def _index_objects(objects: Iterable[tuple[str, Mapping[str, Any]]], with_crd_specs: bool) -> _ObjectIndex:
+    """Index objects as JSON by their identity. CRD specs are dropped unless `with_crd_specs` is true."""
     index = {}
     for template, data in objects:
         if data["kind"] == CRD_KIND and not with_crd_specs:
@@ -115,6 +116,7 @@ def _index_objects(objects: Iterable[tuple[str, Mapping[str, Any]]], with_crd_sp
 
 
 def _compare_objects(official: _ObjectIndex, chartgen: _ObjectIndex) -> Iterator[ObjectDifference]:
+    """Yield the objects and fields that differ between the charts, except for the documented deviations."""
     for identity in sorted(official.keys() | chartgen.keys()):
         _, kind, _, name = identity
         title, template = f"{kind}/{name}", (chartgen.get(identity) or official[identity]).template

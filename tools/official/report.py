@@ -39,7 +39,7 @@ def format_report(
         "Rejected only by the official chart": _format_rejections(
             [(result.trial, result.official_error) for result in results if not result.chartgen_error]
         ),
-        "Images and Kubernetes versions": [*_compare_versions(official, consul_version)],
+        "Images and Kubernetes versions": [*_describe_version_differences(official, consul_version)],
     }
     rendered = sum(not result.official_error and not result.chartgen_error for result in results)
     paragraphs = [
@@ -50,15 +50,15 @@ def format_report(
         paragraphs.append(f"This chart is for Consul {chart_consul}, so differences are expected.")
     for heading, rows in sections.items():
         if rows:
-            paragraphs += [f"## {heading} ({len(rows)})", _format_list(rows, show_all)]
+            paragraphs += [f"## {heading} ({len(rows)})", _format_bullet_list(rows, show_all)]
     if snippets:
         paragraphs += ["## Schema entries for the new values", "```yaml\n" + "\n\n".join(snippets) + "\n```"]
     return "\n\n".join(paragraphs) + "\n"
 
 
-def _format_list(rows: Sequence[str], show_all: bool) -> str:
+def _format_bullet_list(rows: Sequence[str], show_all: bool) -> str:
     if len(rows) > _MAX_ROWS and not show_all:
-        rows = [*rows[:_MAX_ROWS], f"and {len(rows) - _MAX_ROWS} more; pass `ALL=1` to list them"]
+        rows = [*rows[:_MAX_ROWS], f"and {len(rows) - _MAX_ROWS} more; pass `ALL=1` for the full list"]
     return "\n".join(f"- {row}" for row in rows)
 
 
@@ -85,7 +85,7 @@ def _format_differences(results: Sequence[TrialResult]) -> tuple[list[str], list
     for (field, official, chartgen), group in groups.items():
         first = min(group.objects)
         description = _describe_difference(field, official, chartgen)
-        text = f"{_summarize_names(group.objects)}: {description}{_describe_cause(group.trials)}"
+        text = f"{_abbreviate_name_list(group.objects)}: {description}{_describe_smallest_trial(group.trials)}"
         if first.startswith(CRD_KIND):
             crd_rows.append(text)
         else:
@@ -94,11 +94,12 @@ def _format_differences(results: Sequence[TrialResult]) -> tuple[list[str], list
     return [row[-1] for row in sorted(rows)], sorted(crd_rows)
 
 
-def _summarize_names(names: Collection[str]) -> str:
+def _abbreviate_name_list(names: Collection[str]) -> str:
     return min(names) + (f" and {len(names) - 1} more" if len(names) > 1 else "")
 
 
 def _describe_difference(field: str, official: str, chartgen: str) -> str:
+    """Describe which chart has an object, or both charts' values of a field."""
     if PRESENT in (official, chartgen):
         return "only in the official chart" if official else "only in chartgen"
     return f"`{field}`: official {_format_value(official)}, chartgen {_format_value(chartgen)}"
@@ -108,7 +109,7 @@ def _format_value(text: str) -> str:
     return f"`{text if len(text) <= _MAX_VALUE_LENGTH else text[:_MAX_VALUE_LENGTH] + '…'}`" if text else "not set"
 
 
-def _describe_cause(trials: Mapping[str, TrialResult]) -> str:
+def _describe_smallest_trial(trials: Mapping[str, TrialResult]) -> str:
     """Describe the smallest trial that reproduces a difference, or return "" if the defaults reproduce it."""
     if DEFAULTS in trials:
         return ""
@@ -117,11 +118,12 @@ def _describe_cause(trials: Mapping[str, TrialResult]) -> str:
 
 
 def _format_rejections(errors: Sequence[tuple[str, str]]) -> list[str]:
-    """Return a row for each distinct (trial, error) pair that has an error."""
+    """Format each distinct (trial, error) pair as a line, skipping empty errors."""
     return [f"{trial}: {_format_value(error)}" for trial, error in dict.fromkeys(errors) if error]
 
 
-def _compare_versions(official: OfficialChart, consul_version: str) -> Iterator[str]:
+def _describe_version_differences(official: OfficialChart, consul_version: str) -> Iterator[str]:
+    """Yield a line for each default image that differs, and a line with both charts' Kubernetes versions."""
     for key, image in get_images(official.defaults).items():
         chartgen_image = schema.load_defaults()["global"][key]
         if image != chartgen_image:

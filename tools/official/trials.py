@@ -40,7 +40,9 @@ def generate_trials(files: Sequence[str] = (), skipped: Sequence[KeyPath] = ()) 
         yield Trial(file, source.read_file(file).data)
     defaults = schema.load_defaults()
     for path, default in schema.index_defaults().items():
-        if not (is_chartgen_only(path) or _is_under(path, skipped) or (isinstance(default, Mapping) and default)):
+        if not (
+            is_chartgen_only(path) or _has_path_prefix(path, skipped) or (isinstance(default, Mapping) and default)
+        ):
             alternatives = (
                 value for value in iter_alternative_values(defaults, path) if nodes.is_valid_at(path, value)
             )
@@ -48,7 +50,7 @@ def generate_trials(files: Sequence[str] = (), skipped: Sequence[KeyPath] = ()) 
                 yield Trial(format_path(path), tree.replace_value({}, path, value), path)
 
 
-def _is_under(path: KeyPath, prefixes: Sequence[KeyPath]) -> bool:
+def _has_path_prefix(path: KeyPath, prefixes: Sequence[KeyPath]) -> bool:
     return any(path[: len(prefix)] == prefix for prefix in prefixes)
 
 
@@ -109,8 +111,8 @@ def find_prerequisites(path: KeyPath, findings: Sequence[Finding]) -> tuple[Edit
 
 def _is_trial_undone_by(edit: Edit, path: KeyPath) -> bool:
     """Return whether an edit removes a value, changes the value at `path`, or disables a section around it."""
-    disables_section = edit.value is False and _is_under(path, [edit.path[:-1]])
-    return edit.value is REMOVED or disables_section or _is_under(edit.path, [path])
+    disables_section = edit.value is False and _has_path_prefix(path, [edit.path[:-1]])
+    return edit.value is REMOVED or disables_section or _has_path_prefix(edit.path, [path])
 
 
 def find_nearest_version(app_version: str) -> str:
