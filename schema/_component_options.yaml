@@ -30,10 +30,10 @@ aliases:
   verify_outgoing: tls.defaults.verify_outgoing
   verify_server_hostname: tls.internal_rpc.verify_server_hostname
 
-# agent options that affect only the agent that has them
+# Agent options that affect only the agent that has them. Options that name a file or need a local service are not safe,
+# because the agent exits if it cannot open them.
 safe_options: &safe
 - alt_domain
-- audit.*
 - auto_encrypt.*_san
 - auto_reload_config
 - autopilot.disable_upgrade_migration
@@ -43,7 +43,6 @@ safe_options: &safe
 - disable_update_check
 - dns_config.*
 - enable_debug
-- enable_syslog
 - http_config.*_timeout
 - http_config.response_headers.*
 - leave_on_terminate
@@ -51,7 +50,8 @@ safe_options: &safe
 - limits.*_timeout
 - limits.kv_max_value_size
 - limits.txn_max_req_len
-- log_*
+- log_json
+- log_level
 - node_meta*
 - performance.*
 - raft_snapshot_*
@@ -61,7 +61,9 @@ safe_options: &safe
 - telemetry.*
 - tls.grpc.use_auto_cert
 - ui
-- ui_config.*
+- ui_config.dashboard_url_templates.*
+- ui_config.enabled
+- ui_config.metrics_pro*
 
 rules:
 - components: &agents [server, client]

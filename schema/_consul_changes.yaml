@@ -253,7 +253,10 @@ advice:
       runbook: rotate-gossip
       otherwise:
       - text: "If the new key differs from the current key, switch all agents to it first, with NEW set to the new key:"
-        run: ['$consul keyring -install="$$NEW"', '$consul keyring -use="$$NEW"']
+        # `$consul` would put the key in the API server's audit log
+        run:
+        - echo "$cli keyring -install=$$NEW" | $server_shell
+        - echo "$cli keyring -use=$$NEW" | $server_shell
     - Check that the Secret in the new values exists and holds the key that the agents now use, then upgrade.
     source: "Consul: Manage gossip encryption, “Rotate keys”"
 

@@ -159,7 +159,7 @@ flags:
 - terminating-gateway-name=*
 
 # Objects that intercept nothing, so that adding them and rolling that back affects no running pod. Each kind has globs
-# over the `component` label.
+# over the `component` label. A Service of type LoadBalancer or NodePort is never safe to add.
 added:
   ClusterRole: ["*"]
   ClusterRoleBinding: ["*"]

@@ -65,10 +65,10 @@ def _is_disruptive(edit: Edit) -> bool:
         return not _is_safe_agent_option(".".join(step for step in edit.path[2:] if isinstance(step, str)))
     if key in _DISRUPTIVE_WHEN_DISABLED:
         return edit.value is False
-    return key in _DISRUPTIVE_KEYS or is_identity_key(edit.path)
+    return key in _DISRUPTIVE_KEYS or _is_identity_key(edit.path)
 
 
-def is_identity_key(path: KeyPath) -> bool:
+def _is_identity_key(path: KeyPath) -> bool:
     """Return whether a key holds a name or an image."""
     return any(_IDENTITY_KEY.fullmatch(str(step)) for step in path[-1:])
 

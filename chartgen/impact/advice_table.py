@@ -10,7 +10,9 @@ from chartgen import bundle
 from chartgen.impact.servers import Servers
 from chartgen.impact.steps import Advice, Step, parse_step
 
-_TOKEN = 'env CONSUL_HTTP_TOKEN="$CONSUL_HTTP_TOKEN"'
+# The token goes through standard input, because the API server's audit log records the arguments of `kubectl exec`.
+_TOKEN = "$CONSUL_HTTP_TOKEN"
+_RECEIVE_TOKEN = """sh -c 'CONSUL_HTTP_TOKEN=$(cat) "$@"' sh"""
 _SAVE_SNAPSHOT = "sh -c 'consul snapshot save /tmp/backup.snap >&2 && cat /tmp/backup.snap' > backup.snap"
 
 
@@ -53,9 +55,11 @@ def _build_server_variables(running: Servers) -> dict[str, object]:
     placeholders = running.placeholders
     name = shlex.quote(placeholders.format_name(running.name))
     in_namespace = f"--namespace {shlex.quote(placeholders.format_namespace(running.namespace))}"
-    on_server = f"kubectl exec {name}-0 {in_namespace} --container consul --"
+    container = f"{name}-0 {in_namespace} --container consul"
+    on_server, cli = f"kubectl exec {container} --", "consul"
     if "acls" in running.features:
-        on_server += f" {_TOKEN}"
+        on_server = f'echo "{_TOKEN}" | kubectl exec --stdin {container} -- {_RECEIVE_TOKEN}'
+        cli = f"CONSUL_HTTP_TOKEN={_TOKEN} consul"
     return {
         "statefulset": name,
         "pvc": shlex.quote(placeholders.format_name(running.pvc_prefix)),
@@ -63,6 +67,8 @@ def _build_server_variables(running: Servers) -> dict[str, object]:
         "server_address": f"{name}.{placeholders.format_namespace(running.namespace)}.svc",
         "ordinals": " ".join(map(str, reversed(range(running.replicas)))),
         "consul": f"{on_server} consul",
+        "cli": cli,
+        "server_shell": f"kubectl exec --stdin {container} -- sh",
         "save_snapshot": f"{on_server} {_SAVE_SNAPSHOT}",
     }
 

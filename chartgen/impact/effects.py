@@ -83,6 +83,9 @@ def _is_applied_by_helm(change: Change) -> bool:
     annotations = get_map(get_map(change.new or change.old, "metadata"), "annotations")
     if change.what == "removed":
         return not is_hook(change.old) and annotations.get("helm.sh/resource-policy") != "keep"
+    if change.what == "changed" and not is_hook(change.old):
+        # an object that becomes a hook leaves the release
+        return True
     return not is_hook(change.new) or re.search("upgrade|rollback", str(annotations["helm.sh/hook"])) is not None
 
 

@@ -30,7 +30,9 @@ def list_unverified_parts(change: Change) -> list[str]:
         is_safe = change.what == "added" and _has_glob_match(
             component, _load_safe_changes()["added"].get(change.kind, ())
         )
-        return [] if is_safe else [f"{change.title} ({change.what})"]
+        # these types expose ports outside the cluster, and a rollback releases their address
+        is_exposed = get_map(change.new, "spec").get("type") in ("LoadBalancer", "NodePort")
+        return [] if is_safe and not is_exposed else [f"{change.title} ({change.what})"]
     if all(not field.changes_behavior or is_old_value_kept(change, field) for field in change.fields):
         return []
     old, new = (normalize_object(as_map(data)) for data in (change.old, change.new))

@@ -12,8 +12,6 @@ from chartgen.diff import upgrade
 from chartgen.diff.consul_change import find_consul_change
 from chartgen.diff.state import ReleaseState
 from chartgen.findings import Finding, Fix, KeyPath, Rejected, flatten_findings, format_path
-from chartgen.findings.caveats import is_identity_key
-from chartgen.impact import unverified
 from chartgen.schema import chart_versions, removed
 from chartgen.values import helm_scalar, source, tree
 from chartgen.values.inputs import LoadedValues
@@ -41,8 +39,8 @@ class ReleaseContext(NamedTuple):
 def find_upgrade_risk(before: UserValues, after: UserValues, release: ReleaseContext | None = None) -> str:
     """Return why changing a file's values from `before` to `after` is unsafe, or "" if it is safe.
 
-    A change is unsafe if the upgrade is rejected, loses data, breaks the cluster or needs an operator, or if its effect
-    cannot be determined. Nothing is compiled unless Helm reads a different value afterward.
+    A change is unsafe if the upgrade is rejected, loses data, breaks the cluster or needs an operator, or if it is not
+    known to be safe. Nothing is compiled unless Helm reads a different value afterward.
     """
     release = release or ReleaseContext()
     old, new = (
@@ -151,12 +149,8 @@ def _assess_upgrade(old: UserValues, new: UserValues, changed: Collection[KeyPat
         return difference.harm_reason
     if change := find_consul_change(changes, old_state, new_state):
         return f"the Consul version will change from {change.old} to {change.new}"
-    # a fix applies what the user wrote, so an unverified change stops it only if a name or an image changes
-    ignored = "" if any(map(is_identity_key, changed)) else unverified.SUBJECT
     reasons = [
-        advice.reason
-        for advice in difference.advice
-        if advice.consequence != "nothing" and not advice.is_rollback_only and advice.about != ignored
+        advice.reason for advice in difference.advice if advice.consequence != "nothing" and not advice.is_rollback_only
     ]
     reasons += [
         f"{impact.change.title}: {effect.reason}"

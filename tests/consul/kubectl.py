@@ -27,7 +27,7 @@ def find_process(pod: str) -> int:
 
 
 def main() -> None:
-    _, pod, *rest = sys.argv[1:]
+    _, pod, *rest = (word for word in sys.argv[1:] if word != "--stdin")
     process = find_process(pod)
     status = Path(f"/proc/{process}/status").read_text()
     user, group = (re.findall(rf"^{kind}:\t(\d+)", status, re.M)[0] for kind in ("Uid", "Gid"))

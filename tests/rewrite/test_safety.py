@@ -76,6 +76,11 @@ def test_consul_version_of_the_build_file_is_used(tmp_path: Path) -> None:
         assert run_chartgen(command, "values.yaml", cwd=tmp_path).stderr == stated
 
 
+def test_change_that_is_not_known_to_be_safe_is_a_risk() -> None:
+    before, after = ({"ui": {"service": {key: "LoadBalancer"}}} for key in ("typ", "type"))
+    assert "Service/consul-consul-ui spec.type" in find_upgrade_risk(before, after)
+
+
 def test_unknown_effect_is_a_risk() -> None:
     assert "cannot be determined" in find_upgrade_risk({}, {"server": {"replicas": 3, "bootstrapExpect": 1}})
 

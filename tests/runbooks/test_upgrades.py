@@ -138,3 +138,15 @@ def test_server_is_replaced_only_if_the_others_have_quorum(failed: int, is_delet
     )
     calls = run_step(tmp_path, f"BACKUP=old.crt POD=s-2 LOST=2\nconsul() {{ echo '{members}'; }}\n{step}")
     assert any(call.startswith("kubectl delete") for call in calls) == is_deleted
+
+
+def test_token_and_gossip_key_are_not_arguments_of_kubectl_exec(tmp_path: Path) -> None:
+    """The API server's audit log records the arguments of `kubectl exec`, but not its standard input."""
+    values = ("--set", "global.acls.manageSystemACLs=true,global.gossipEncryption.autoGenerate=true")
+    runbook = run_chartgen("runbook", "rotate-gossip", *values, "--format", "markdown", cwd=tmp_path).stdout
+    (function,) = re.findall(r"^consul\(\) .*", runbook, re.M)
+    kubectl = 'kubectl() { echo "arguments: $*"; echo "input: $(cat)"; }'
+    script = f"{kubectl}\n{function}\nTOKEN=Zq7token\nconsul keyring -install=Zq7key="
+    arguments, stdin = subprocess.check_output(["sh", "-c", script], text=True).splitlines()
+    assert "Zq7" not in arguments
+    assert stdin == "input: CONSUL_HTTP_TOKEN=Zq7token consul keyring -install=Zq7key="
