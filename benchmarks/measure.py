@@ -187,7 +187,7 @@ def measure_large_repository() -> bool:
 @click.option("--chart", "version", default="", help="The official chart version. Defaults to the newest downloaded.")
 def main(*, quick: bool, version: str) -> None:
     """Print the measurements, and exit with 1 if any misses its budget."""
-    downloaded = charts.find_charts()
+    downloaded = charts.find_official_charts()
     version = version or next(reversed(downloaded), "")
     if version not in downloaded:
         raise click.UsageError(charts.describe_missing_chart(version))

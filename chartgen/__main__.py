@@ -40,7 +40,7 @@ def main(arguments: Sequence[str] | None = None) -> NoReturn:
     # a run is short and nearly all objects live until the end, so garbage collection would free little
     gc.set_threshold(200_000)
     _configure_streams()
-    signals.install_handlers()
+    signals.install_signal_handlers()
     code = _run_command_line(sys.argv[1:] if arguments is None else list(arguments))
     # the final garbage collection at exit skips frozen objects
     gc.freeze()
@@ -69,7 +69,7 @@ def _run_command_line(arguments: Sequence[str]) -> int:
             from chartgen.values.files import cache_pipes
 
             with cache_pipes():
-                code = commands.run(arguments)
+                code = commands.run_command(arguments)
         sys.stdout.flush()
         return code
     except KeyboardInterrupt:

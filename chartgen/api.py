@@ -66,7 +66,7 @@ def compile(
 
 def _check_chart_name(name: object) -> Iterator[Finding]:
     """Report an invalid chart name: an error if it cannot be a file name, and otherwise a warning."""
-    is_usable = isinstance(name, str) and index.is_file_name(name)
+    is_usable = isinstance(name, str) and index.is_safe_file_name(name)
     if not is_usable or dns_label(str(name)):
         yield Finding(
             "bad-chart-name",

@@ -14,7 +14,7 @@ _MODULE_BY_EXTRA = {
 }
 
 
-def suggest_install(extra: str) -> Hint:
+def suggest_installing_extra(extra: str) -> Hint:
     """Return a hint for installing an extra.
 
     The command also lists the installed extras, because uv would otherwise remove them.

@@ -21,7 +21,7 @@ _KINDS: Mapping[str, Node] = {
 }
 
 
-class OptionRow(NamedTuple):
+class AgentOption(NamedTuple):
     """An agent option in `schema/_agent.yaml`: its type, its first Consul version and its replacement.
 
     `replacement` is the successor of a deprecated option, "" if it has none, and None if it is not deprecated.
@@ -32,7 +32,7 @@ class OptionRow(NamedTuple):
     replacement: str | None = None
 
     @classmethod
-    def parse(cls, line: str) -> "OptionRow":
+    def parse_option_line(cls, line: str) -> "AgentOption":
         """Parse a type and its annotations. Raise `ValueError` for an annotation other than `since` and `gone`."""
         kind, *annotations = line.split(", ")
         option = cls(kind)
@@ -47,15 +47,15 @@ class OptionRow(NamedTuple):
         return option
 
 
-def select_for_version(options: Mapping[str, Any], consul_version: str) -> dict[str, Any]:
+def select_options_for_version(options: Mapping[str, Any], consul_version: str) -> dict[str, Any]:
     """Return the agent options that exist in a Consul version such as `2.0`."""
     available: dict[str, Any] = {}
     for key, kind in options.items():
         if isinstance(kind, dict):
-            nested = select_for_version(kind, consul_version)
+            nested = select_options_for_version(kind, consul_version)
             if nested:
                 available[key] = nested
-        elif _parse_version(OptionRow.parse(kind).since) <= _parse_version(consul_version):
+        elif _parse_version(AgentOption.parse_option_line(kind).since) <= _parse_version(consul_version):
             available[key] = kind
     return available
 
@@ -71,7 +71,7 @@ def _build_type_schema(kind: str) -> Node:
     return dict(_KINDS[kind])
 
 
-def build_definitions(options: Mapping[str, Any]) -> dict[str, Node]:
+def build_agent_definitions(options: Mapping[str, Any]) -> dict[str, Node]:
     """Return schema definitions for the whole configuration (`agent`) and for each section (`agent.acl.tokens`).
 
     Raise `KeyError` for an unknown kind of value.
@@ -91,7 +91,7 @@ def build_definitions(options: Mapping[str, Any]) -> dict[str, Node]:
     def build_option(name: str, line: Any) -> Node:
         if isinstance(line, dict):
             return define_section(name, line)
-        parsed = OptionRow.parse(line)
+        parsed = AgentOption.parse_option_line(line)
         if parsed.replacement is None:
             return _build_type_schema(parsed.kind)
         advice = f"use {parsed.replacement}" if parsed.replacement else "remove it"
@@ -104,7 +104,7 @@ def build_definitions(options: Mapping[str, Any]) -> dict[str, Node]:
     return schemas
 
 
-def collect_replacements(options: Mapping[str, Any]) -> dict[str, str]:
+def collect_option_replacements(options: Mapping[str, Any]) -> dict[str, str]:
     """Map each deprecated option to its replacement, or to "" if it has none."""
     replacements: dict[str, str] = {}
 
@@ -113,7 +113,7 @@ def collect_replacements(options: Mapping[str, Any]) -> dict[str, str]:
             if isinstance(line, dict):
                 visit_section(line, f"{path}{key}.")
             else:
-                replacement = OptionRow.parse(line).replacement
+                replacement = AgentOption.parse_option_line(line).replacement
                 if replacement is not None:
                     replacements[path + key] = replacement
 

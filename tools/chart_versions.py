@@ -55,14 +55,16 @@ def main(sources: Sequence[Path]) -> None:
     if not charts:
         raise click.UsageError("The sources contain no released version of the consul chart.")
     table = bundled_paths.ROOT / TABLE
-    recorded = parse_table(table.read_text(encoding="utf-8")) if table.exists() else []
-    table.write_text(format_table([*recorded, *charts]), encoding="utf-8")
+    recorded = parse_chart_versions(table.read_text(encoding="utf-8")) if table.exists() else []
+    table.write_text(format_chart_versions([*recorded, *charts]), encoding="utf-8")
     click.echo(f"recorded {len(charts)} chart versions in {TABLE}")
 
 
 def generate_files() -> dict[str, str]:
     """Return the content of `schema/chart_versions.json`, with the schema-derived versions refreshed."""
-    return {TABLE: format_table(parse_table((bundled_paths.ROOT / TABLE).read_text(encoding="utf-8")))}
+    return {
+        TABLE: format_chart_versions(parse_chart_versions((bundled_paths.ROOT / TABLE).read_text(encoding="utf-8")))
+    }
 
 
 def read_charts(source: Path) -> Iterator[ChartFacts]:
@@ -126,7 +128,7 @@ def _flatten_defaults(defaults: Mapping[str, Any]) -> dict[str, Any]:
     """Map each dotted key in nested defaults to its value. The value of a map is `{}`."""
     return {
         ".".join(map(str, path)): {} if isinstance(default, Mapping) else default
-        for path, default in tree.walk(defaults, into_lists=False)
+        for path, default in tree.walk_tree(defaults, into_lists=False)
         if path
     }
 
@@ -151,7 +153,7 @@ def _derive_from_schema(recorded: Mapping[str, ChartFacts]) -> Iterator[ChartFac
         yield derived
 
 
-def parse_table(text: str) -> list[ChartFacts]:
+def parse_chart_versions(text: str) -> list[ChartFacts]:
     """Parse `schema/chart_versions.json` into its recorded charts, omitting the versions derived from the schema."""
     table = json.loads(text)
     versions = [*table["consul"]]
@@ -164,7 +166,7 @@ def parse_table(text: str) -> list[ChartFacts]:
     return [chart for chart in charts if chart.version not in table["from_schema"]]
 
 
-def format_table(official: Iterable[ChartFacts]) -> str:
+def format_chart_versions(official: Iterable[ChartFacts]) -> str:
     """Format the charts as `schema/chart_versions.json`. If two charts have the same version, the later chart wins."""
     by_version = {chart.version: chart for chart in official}
     derived_charts = [*_derive_from_schema(by_version)]

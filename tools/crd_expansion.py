@@ -8,7 +8,7 @@ from chartgen.schema import consul_versions
 from tools.crd_notation import Crd, NotationError, load_crds
 
 
-def list_sources() -> list[Path]:
+def list_crd_sources() -> list[Path]:
     """Return the handwritten CRD files in `templates/crds/`, one per kind."""
     excluded = ("_shared.yaml", "component.yaml")
     return sorted(path for path in crds.SOURCE_DIRECTORY.glob("*.yaml") if path.name not in excluded)
@@ -16,7 +16,7 @@ def list_sources() -> list[Path]:
 
 def load_all_crds(consul_version: str) -> list[Crd]:
     """Return all CRDs of a Consul version, sorted by file name."""
-    loaded = [definition for source in list_sources() for definition in load_crds(source, consul_version)]
+    loaded = [definition for source in list_crd_sources() for definition in load_crds(source, consul_version)]
     return sorted(loaded, key=lambda definition: definition.file)
 
 

@@ -77,7 +77,7 @@ class _Scope:
         self.defaults = defaults
         self.expanding: list[str] = []
 
-    def expand(self, name: str, location: str) -> Schema:
+    def expand_type(self, name: str, location: str) -> Schema:
         """Expand a named type. Raise `NotationError` if it is unknown or recursive."""
         if name in self.expanding:
             raise NotationError(f"{location}: type {name} is recursive")
@@ -99,7 +99,7 @@ class _TypeParser:
     def make_error(self, problem: str) -> NotationError:
         return NotationError(f"{self.location}: {problem} in “{self.text.strip()}”")
 
-    def consume(self, pattern: re.Pattern[str]) -> re.Match[str] | None:
+    def consume_pattern(self, pattern: re.Pattern[str]) -> re.Match[str] | None:
         """Match a pattern at the current offset, and consume it if it matches."""
         match = pattern.match(self.text, self.offset)
         if match:
@@ -133,7 +133,7 @@ class _TypeParser:
         elif opening == "{":
             self.offset += 1
             schema = {"type": "object", "additionalProperties": self.parse_type("}")}
-        elif word := self.consume(_WORD):
+        elif word := self.consume_pattern(_WORD):
             schema = self.resolve_word(word[0])
         else:
             raise self.make_error("missing type")
@@ -151,7 +151,7 @@ class _TypeParser:
             return {"type": "integer" if is_numeric else "string", "enum": choices}
         if word in _SCALARS:
             return copy.deepcopy(_SCALARS[word])
-        return self.scope.expand(word, self.location)
+        return self.scope.expand_type(word, self.location)
 
     def parse_constraint(self, schema: Schema) -> None:
         """Parse one range, pattern, default or flag, and add it to `schema`."""
@@ -159,15 +159,15 @@ class _TypeParser:
         if self.text.startswith("= ", self.offset):
             self.offset += 2
             schema["default"] = self.parse_default()
-        elif limits := self.consume(_RANGE):
+        elif limits := self.consume_pattern(_RANGE):
             if kind not in _LIMITS:
                 raise self.make_error(f"the range {limits[0]} requires a string, array, object or numeric type")
             for key, bound in zip(_LIMITS[kind], limits.groups(), strict=True):
                 if bound is not None:
                     schema[key] = int(bound)
-        elif pattern := self.consume(_PATTERN):
+        elif pattern := self.consume_pattern(_PATTERN):
             schema["pattern"] = pattern[1]
-        elif flag := self.consume(_FLAGS):
+        elif flag := self.consume_pattern(_FLAGS):
             schema |= _translate_flag(flag[0], kind)
         else:
             raise self.make_error(f"unexpected “{self.text[self.offset :].split()[0]}”")
@@ -182,7 +182,7 @@ class _TypeParser:
             value, length = json.JSONDecoder().raw_decode(rest)
             self.offset += length
             return value
-        word = self.consume(_BARE)
+        word = self.consume_pattern(_BARE)
         if not word:
             raise self.make_error("missing default after =")
         if not word[0].startswith("$"):

@@ -41,7 +41,7 @@ def list_supported_paths() -> list[KeyPath]:
 
 
 @cache
-def collect_reasons() -> Mapping[KeyPath, Mapping[str, BuildTimeReason | None]]:
+def collect_build_time_reasons() -> Mapping[KeyPath, Mapping[str, BuildTimeReason | None]]:
     """Return why each value is needed at build time, by key path and then by values file.
 
     The reason is None if the value can be set at install time with that file.
@@ -50,7 +50,7 @@ def collect_reasons() -> Mapping[KeyPath, Mapping[str, BuildTimeReason | None]]:
     for file in sorted(
         file for directory in _VALUES_DIRECTORIES for file in (bundled_paths.ROOT / directory).glob("*.yaml")
     ):
-        checked = pipeline.check(pipeline.load_values(file), Options())
+        checked = pipeline.run_pipeline(pipeline.load_values(file), Options())
         if has_errors(checked.findings):
             continue
         constraints = Constraints()
@@ -79,7 +79,8 @@ def _find_blocking_reason(file_reasons: Collection[BuildTimeReason | None]) -> s
 def generate_files() -> dict[str, str]:
     """Return the content of each generated file, by its path relative to the project root."""
     reason_by_name = {
-        format_path(path): _find_blocking_reason(by_file.values()) for path, by_file in collect_reasons().items()
+        format_path(path): _find_blocking_reason(by_file.values())
+        for path, by_file in collect_build_time_reasons().items()
     }
     allowed_items = "".join(f"- `{name}`\n" for name, reason in reason_by_name.items() if not reason)
     rejected_rows = "".join(f"| `{name}` | {reason} |\n" for name, reason in reason_by_name.items() if reason)

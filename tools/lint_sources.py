@@ -20,7 +20,7 @@ _FILLER_WORDS = {"a", "all", "by", "default", "enables", "for", "is", "of", "on"
 
 def find_source_errors() -> list[str]:
     """Return a message for each error in the schema sources, the components and the rules."""
-    sources = schema_build.load_sources(bundled_paths.SCHEMA)
+    sources = schema_build.load_schema_sources(bundled_paths.SCHEMA)
     # a schema with unknown definitions cannot be built
     schema_errors = [*lint_references(sources)] or [
         error
@@ -32,7 +32,7 @@ def find_source_errors() -> list[str]:
 
 def lint_references(sources: Mapping[str, Any]) -> Iterator[str]:
     """Report references to shared schema definitions that do not exist."""
-    known = {*sources["_defs"], *agent_options.build_definitions(sources["_agent"])}
+    known = {*sources["_defs"], *agent_options.build_agent_definitions(sources["_agent"])}
 
     def iter_references(node: Any) -> Iterator[str]:
         if isinstance(node, dict) and isinstance(node.get("$ref"), str):
@@ -49,7 +49,7 @@ def lint_references(sources: Mapping[str, Any]) -> Iterator[str]:
 def lint_values(root: dict[str, Any], sources: Mapping[str, Any]) -> Iterator[str]:
     """Report values that lack a type or a useful description, and sections that lack a description."""
     name_by_description: dict[str, str] = {}
-    for leaf in schema_build.iter_leaves(root):
+    for leaf in schema_build.iter_schema_leaves(root):
         name = ".".join(leaf.path)
         location = f"schema/{leaf.path[0] if leaf.path[0] in sources else '_top'}.yaml: {name}"
         description = leaf.node.get("description", "")

@@ -21,7 +21,7 @@ _REPOSITORIES = {"consul": "consul", "consul-k8s": "control_plane", "consul-data
 _VERSION_PATTERN = r"\d+(?:\.\d+)+"
 
 
-class VulnerabilityRow(NamedTuple):
+class VulnerabilityEntry(NamedTuple):
     """A vulnerability in one kind of image, as an entry for `schema/_vulnerabilities.yaml`."""
 
     cve: str
@@ -54,7 +54,7 @@ class VulnerabilityRow(NamedTuple):
         return "\n    ".join(lines) + "\n"
 
 
-def find_missing_rows(directory: Path, table: Mapping[str, Any]) -> Iterator[VulnerabilityRow]:
+def find_missing_vulnerabilities(directory: Path, table: Mapping[str, Any]) -> Iterator[VulnerabilityEntry]:
     """Yield an entry for each CVE in `directory` that `schema/_vulnerabilities.yaml` lacks, newest first."""
     known = {*table["vulnerabilities"], *table["omitted"]}
     files = {file.stem: file for file in directory.rglob("CVE-*.json") if file.stem not in known}
@@ -66,10 +66,10 @@ def find_missing_rows(directory: Path, table: Mapping[str, Any]) -> Iterator[Vul
                 record = json.loads(content)
             except ValueError as error:
                 sys.exit(f"{files[cve]} is not valid JSON: {error}")
-            yield from parse_record(record)
+            yield from parse_cve_record(record)
 
 
-def parse_record(record: Mapping[str, Any]) -> Iterator[VulnerabilityRow]:
+def parse_cve_record(record: Mapping[str, Any]) -> Iterator[VulnerabilityEntry]:
     """Yield a vulnerability entry for each kind of image that a CVE record affects."""
     cna = record["containers"].get("cna", {})
     products_by_kind: dict[str, list[Mapping[str, Any]]] = {}
@@ -85,7 +85,7 @@ def parse_record(record: Mapping[str, Any]) -> Iterator[VulnerabilityRow]:
             for score in metric.values()
             if isinstance(score, dict) and "baseScore" in score
         ]
-        yield VulnerabilityRow(
+        yield VulnerabilityEntry(
             record["cveMetadata"]["cveId"],
             "dataplane" if kind == "envoy" else kind,
             first,
@@ -151,7 +151,7 @@ def main(arguments: list[str]) -> int:
         )
         return 2
     table = yaml.safe_load((bundled_paths.SCHEMA / "_vulnerabilities.yaml").read_text(encoding="utf-8"))
-    missing_rows = [*find_missing_rows(directory, table)]
+    missing_rows = [*find_missing_vulnerabilities(directory, table)]
     print("\n".join(map(str, missing_rows)) or "no vulnerabilities are missing")
     return int(bool(missing_rows))
 

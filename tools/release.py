@@ -10,7 +10,7 @@ from chartgen.schema import bundled_paths
 from chartgen.version import __version__
 
 
-def find_blockers(root: Path, version: str) -> list[str]:
+def find_release_blockers(root: Path, version: str) -> list[str]:
     """Return a message for each problem that blocks releasing `version` from the checkout at `root`."""
     project = tomllib.loads((root / "pyproject.toml").read_text(encoding="utf-8"))["project"]
     problems = [] if "urls" in project else ["pyproject.toml has no [project.urls]; add the project's URLs"]
@@ -36,7 +36,7 @@ def _run_git(root: Path, *arguments: str) -> str:
 
 def main() -> int:
     """Print what blocks the release. Return 1 if anything does."""
-    problems = find_blockers(bundled_paths.ROOT, __version__)
+    problems = find_release_blockers(bundled_paths.ROOT, __version__)
     for problem in problems:
         print(problem)
     if not problems:

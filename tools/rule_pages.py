@@ -55,13 +55,13 @@ def _load_expected_report(case: Path) -> str:
     if report.is_file():
         return report.read_text(encoding="utf-8")
     values = source.read_text((case / "values.yaml").read_bytes(), "values.yaml")
-    return text_report.format_findings(pipeline.check(LoadedValues((values,)), Options()).findings)
+    return text_report.format_findings(pipeline.run_pipeline(LoadedValues((values,)), Options()).findings)
 
 
 def _report_single_rule(code: str, file: Path) -> str:
     """Run one rule on a values file and return its report, even if the schema rejects the values."""
     values = source.read_text(file.read_bytes(), file.name)
-    checked = pipeline.check(LoadedValues((values,)), Options(strict=False))
+    checked = pipeline.run_pipeline(LoadedValues((values,)), Options(strict=False))
     findings = rules.run_rule(code, checked.view, checked.facts, [values])
     if not findings:
         raise ValueError(f"{file} does not violate the rule {code}")
@@ -73,9 +73,9 @@ def collect_rule_reads() -> dict[str, list[str]]:
     paths_by_rule = {}
     for code in rules.index_rules():
         loaded = pipeline.load_values(CASES / code / "values.yaml")
-        checked = pipeline.check(loaded, Options(strict=False))
+        checked = pipeline.run_pipeline(loaded, Options(strict=False))
         run = partial(rules.run_rule, code, checked.view, checked.facts, loaded.sources)
-        paths_by_rule[code] = sorted(map(format_path, checked.view.reads.track(run)[1]))
+        paths_by_rule[code] = sorted(map(format_path, checked.view.reads.track_reads(run)[1]))
     return paths_by_rule
 
 

@@ -61,7 +61,7 @@ class SchemaLeaf:
     node: Node
 
 
-def load_sources(directory: Path) -> dict[str, Node]:
+def load_schema_sources(directory: Path) -> dict[str, Node]:
     """Load the schema's YAML files in a directory, keyed by file name without extension."""
     from ruamel.yaml import YAML
 
@@ -70,7 +70,7 @@ def load_sources(directory: Path) -> dict[str, Node]:
     return {path.stem: reader.load(path) for path in files}
 
 
-def select_for_version(documents: Mapping[str, Node], consul_version: str) -> dict[str, Node]:
+def select_sources_for_version(documents: Mapping[str, Node], consul_version: str) -> dict[str, Node]:
     """Return the schema sources for one Consul version.
 
     Values that the version lacks are dropped, and its image versions replace `{version}`, `{control_plane}` and
@@ -115,13 +115,13 @@ def select_for_version(documents: Mapping[str, Node], consul_version: str) -> di
 
 
 def build_values_schema(documents: Mapping[str, Node], consul_version: str) -> Node:
-    """Build the JSON Schema (draft-07) of the values for a Consul version. `documents` come from `load_sources`.
+    """Build the JSON Schema (draft-07) of the values for a Consul version. `documents` come from `load_schema_sources`.
 
     Raise `KeyError` if a section or a definition is missing.
     """
-    options = agent_options.select_for_version(documents["_agent"], consul_version)
-    documents = select_for_version(documents, consul_version)
-    definitions = {**documents["_defs"], **agent_options.build_definitions(options)}
+    options = agent_options.select_options_for_version(documents["_agent"], consul_version)
+    documents = select_sources_for_version(documents, consul_version)
+    definitions = {**documents["_defs"], **agent_options.build_agent_definitions(options)}
     properties = {key: _build_schema_node(documents[key], definitions) for key in _list_sections(documents)}
     properties |= {key: _build_schema_node(node, definitions) for key, node in documents["_top"]["properties"].items()}
     root: Node = _sort_keywords(
@@ -343,7 +343,7 @@ def _format_validation_schema(root: Node) -> str:
     return json.dumps(stripped, separators=(",", ":")) + "\n"
 
 
-def iter_leaves(root: Node) -> Iterator[SchemaLeaf]:
+def iter_schema_leaves(root: Node) -> Iterator[SchemaLeaf]:
     """Yield every value that has a default, in schema order."""
 
     def walk_section(node: Node, path: tuple[str, ...]) -> Iterator[SchemaLeaf]:
@@ -360,7 +360,7 @@ def iter_leaves(root: Node) -> Iterator[SchemaLeaf]:
 def extract_defaults(root: Node) -> Node:
     """Return the defaults of all values as nested maps."""
     nested: Node = {}
-    for leaf in iter_leaves(root):
+    for leaf in iter_schema_leaves(root):
         node = nested
         for key in leaf.path[:-1]:
             node = node.setdefault(key, {})
@@ -375,7 +375,7 @@ def extract_sections(root: Node) -> Node:
         key: extract_sections(child)
         for key, child in properties.items()
         # a map that may be null, such as the resources of a container, is a value and not a section
-        if child.get("type") == "object" and "default" not in child and any(iter_leaves(child))
+        if child.get("type") == "object" and "default" not in child and any(iter_schema_leaves(child))
     }
 
 
@@ -440,7 +440,7 @@ def render_values_file(root: Node) -> str:
     def walk_section(node: Node, depth: int) -> None:
         indent = "  " * depth
         for key, child in node["properties"].items():
-            if "default" not in child and not any(iter_leaves(child)):
+            if "default" not in child and not any(iter_schema_leaves(child)):
                 continue
             lines.append("")
             text = child.get("description", "")
@@ -475,7 +475,7 @@ def _format_scalar(value: Any) -> str:
 _TABLE_HEADER = ("", "| Value | Type | Default | Description |", "|---|---|---|---|")
 
 
-def render_reference(root: Node) -> str:
+def render_values_reference(root: Node) -> str:
     """Return the reference of all values as Markdown, with a table for each section."""
     definitions = root["$defs"]
     lines = [
@@ -513,7 +513,7 @@ def _split_section(node: Node) -> tuple[list[tuple[str, Node]], list[tuple[str, 
     rows: list[tuple[str, Node]] = []
     sections: list[tuple[str, Node]] = []
     for key, child in node.get("properties", {}).items():
-        child_leaves = list(iter_leaves(child))
+        child_leaves = list(iter_schema_leaves(child))
         if "default" in child or not child_leaves:
             rows.append((key, child))
         elif len(child_leaves) <= 4 and all(len(leaf.path) <= 2 for leaf in child_leaves):
@@ -567,10 +567,10 @@ def generate_files() -> dict[str, str]:
     Files for the newest Consul version go in `schema/` and `docs/`, and those for an older version in a subdirectory
     named after it.
     """
-    documents = load_sources(bundled_paths.SCHEMA)
+    documents = load_schema_sources(bundled_paths.SCHEMA)
     files = {
         **{f"schema/{name}.json": _format_json(documents[f"_{name}"]) for name in _TABLES},
-        "schema/renamed_options.json": _format_json(agent_options.collect_replacements(documents["_agent"])),
+        "schema/renamed_options.json": _format_json(agent_options.collect_option_replacements(documents["_agent"])),
         "schema/vulnerabilities.json": _format_json(documents["_vulnerabilities"]["vulnerabilities"]),
         "schema/chartgen.schema.json": _format_json(build_project_schema(documents)),
         "schema/build_file.json": _format_validation_schema(build_project_schema(documents)),
@@ -590,6 +590,6 @@ def generate_files() -> dict[str, str]:
             f"schema/{prefix}templated.json": _format_json(find_templated_paths(root)),
             f"schema/{prefix}not_built.json": _format_json(find_unsupported_paths(root)),
             f"schema/{prefix}values.yaml": render_values_file(root),
-            f"docs/reference/{prefix}values.md": render_reference(root),
+            f"docs/reference/{prefix}values.md": render_values_reference(root),
         }
     return files

@@ -20,7 +20,7 @@ class BrokenLinkError(Exception):
     """Raised when a page links to a path that is not a file in the repository."""
 
 
-def collect_sources(root: Path) -> dict[Path, str]:
+def collect_site_sources(root: Path) -> dict[Path, str]:
     """Return the content of the files in `docs/` and of all linked files, keyed by path in the site."""
     sources: dict[Path, str] = {}
     pending = [path for path in (root / "docs").rglob("*") if path.suffix in (".md", *_COPIED_SUFFIXES)]
@@ -66,7 +66,7 @@ def _rewrite_links(text: str, page: Path, root: Path) -> tuple[str, list[Path]]:
 def main() -> None:
     """Replace `build/docs` with the current sources."""
     try:
-        sources = collect_sources(_ROOT)
+        sources = collect_site_sources(_ROOT)
     except BrokenLinkError as error:
         sys.exit(f"error: {error}")
     directory = _ROOT / "build" / "docs"

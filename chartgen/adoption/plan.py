@@ -11,7 +11,7 @@ from chartgen.compiler.options import Options
 from chartgen.discovery.deployment import Deployment, Layer, Unknown
 from chartgen.findings import Finding, KeyPath, Rejected, flatten_findings, format_path
 from chartgen.rewrite.changed_defaults import get_chart_key
-from chartgen.rewrite.deployment_values import merge_known
+from chartgen.rewrite.deployment_values import merge_known_values
 from chartgen.schema import consul_versions
 from chartgen.secrets.search import find_secrets
 from chartgen.validation.install_time import can_be_install_time, list_value_paths
@@ -43,8 +43,8 @@ class AdoptionPlan(NamedTuple):
 def plan_adoption(deployment: Deployment) -> AdoptionPlan:
     """Plan the conversion. Raise `Rejected` if the values are invalid YAML or the Consul version is not supported."""
     _reject_unreadable_values(deployment)
-    user: Mapping[str, Any] = merge_known(deployment.layers)
-    withheld = [*unknown_values.collect_unknown(deployment.layers), *_find_secret_values(deployment, user)]
+    user: Mapping[str, Any] = merge_known_values(deployment.layers)
+    withheld = [*unknown_values.collect_unknown_values(deployment.layers), *_find_secret_values(deployment, user)]
     user = _remove_withheld_values(user, withheld)
     pin = versions.find_running_chart(deployment)
     consul = versions.choose_consul_version(deployment, pin, user)
@@ -81,7 +81,7 @@ def _is_sensitive(layer: Layer, path: KeyPath, value: Any) -> bool:
     """Return whether a layer sets the value at `path` from a string that is marked as sensitive."""
     if not layer.secrets or not tree.has_path(layer.source.data, path):
         return False
-    texts = [helm_scalar.format_go_value(item) for _, item in tree.walk(value)]
+    texts = [helm_scalar.format_go_value(item) for _, item in tree.walk_tree(value)]
     # Helm may have split or converted the text of an assignment
     return bool(layer.source.edits) or any(secret in text for secret in layer.secrets for text in texts)
 
@@ -104,7 +104,7 @@ def _find_install_time_key(path: KeyPath) -> str | None:
 
 def _try_build(user: Mapping[str, Any], late_keys: Sequence[str]) -> tuple[Sequence[str], Sequence[Finding]]:
     """Return the `late` keys that the build accepts with these values, and the build's errors."""
-    checked = pipeline.check(LoadedValues((source.read_mapping(user),)), Options(late=tuple(late_keys)))
+    checked = pipeline.run_pipeline(LoadedValues((source.read_mapping(user),)), Options(late=tuple(late_keys)))
     errors = [finding for finding in flatten_findings(checked.findings) if finding.severity == "error"]
     rejected = {format_path(error.path) for error in errors if error.code == "install-value-decides"}
     if rejected.isdisjoint(late_keys):

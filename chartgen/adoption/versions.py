@@ -109,7 +109,7 @@ def _compare_default_images(user: Mapping[str, Any], pin: ChartPin, unknown: Col
 
 
 def _collect_error_codes(user: Mapping[str, Any]) -> set[str]:
-    findings = pipeline.check(LoadedValues((source.read_mapping(user),)), Options()).findings
+    findings = pipeline.run_pipeline(LoadedValues((source.read_mapping(user),)), Options()).findings
     return {finding.code for finding in flatten_findings(findings) if finding.severity == "error"}
 
 

@@ -168,7 +168,7 @@ class Chart(ChartFields):
     def _iter_installed_documents(self, release: str, namespace: str, upgrade: bool) -> Iterator[Document]:
         """Return an iterator over the release's documents, omitting upgrade-only documents for an install."""
         return (
-            manifest.for_release(release, namespace)
+            manifest.resolve_for_release(release, namespace)
             for manifest in self.documents
             if upgrade or manifest.only_if != ".Release.IsUpgrade"
         )
@@ -231,7 +231,7 @@ class Chart(ChartFields):
         from chartgen.chart import publish
 
         with exporting_rejections():
-            return publish.publish(self.content, directory, folder=folder)
+            return publish.publish_content(self.content, directory, folder=folder)
 
     @property
     def content(self) -> ChartContent:

@@ -14,7 +14,7 @@ from chartgen.secrets.search import find_secrets
 _FIELD = r"(?P<name>\S+) from (?P<old>.{0,40}?) to (?P<new>.{0,40}?)(?=, (?:spec|metadata|data)\b| and \d+ more$|$)"
 
 
-def redact_entry(entry: Mapping[str, Any]) -> Mapping[str, Any]:
+def redact_index_entry(entry: Mapping[str, Any]) -> Mapping[str, Any]:
     """Remove secret values from the change list of an index entry, keeping the field names.
 
     The entry's digest covers only the archive, so it stays valid. Entries from other tools are returned unchanged.
@@ -26,7 +26,7 @@ def redact_entry(entry: Mapping[str, Any]) -> Mapping[str, Any]:
     if " from " not in text or not can_contain_secret(text):
         return entry
     try:
-        changes = metadata.parse_changes(annotations)
+        changes = metadata.parse_changelog(annotations)
     except Rejected:
         return entry
     redacted = tuple((kind, re.sub(_FIELD, _redact_field, description)) for kind, description in changes)

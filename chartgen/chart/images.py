@@ -5,7 +5,7 @@ from functools import lru_cache
 from typing import Any, NamedTuple
 
 from chartgen.findings import KeyPath
-from chartgen.kubernetes.image_name import ImageReference, parse_reference
+from chartgen.kubernetes.image_name import ImageReference, parse_image_reference
 from chartgen.kubernetes.images import find_images
 from chartgen.render.document import Document
 from chartgen.values.placeholders import PLACEHOLDER_START
@@ -50,7 +50,9 @@ def collect_images(objects: Iterable[Mapping[str, Any]]) -> tuple[Image, ...]:
         owner = f"{data['kind']}/{data['metadata']['name']}"
         for use in find_images(data):
             uses_by_image.setdefault(use.image, []).append(ImageUsage(owner, use.location, use.path))
-    return tuple(Image(image, parse_reference(image), tuple(uses)) for image, uses in sorted(uses_by_image.items()))
+    return tuple(
+        Image(image, parse_image_reference(image), tuple(uses)) for image, uses in sorted(uses_by_image.items())
+    )
 
 
 def list_image_names(documents: Iterable[Document]) -> list[str]:

@@ -12,7 +12,7 @@ from typing import Any, NamedTuple, TypeAlias
 
 from semver import Version
 
-from chartgen.chart.change_list import redact_entry
+from chartgen.chart.change_list import redact_index_entry
 from chartgen.findings import Finding, Rejected, Span
 from chartgen.render.yaml_writer import format_block_yaml
 from chartgen.values import source
@@ -36,7 +36,7 @@ class Index(NamedTuple):
         """Return the entry of a chart version, if there is one."""
         return next((entry for entry in self.entries.get(name, ()) if entry["version"] == version), None)
 
-    def find_previous(self, name: str, version: str) -> Entry | None:
+    def find_previous_entry(self, name: str, version: str) -> Entry | None:
         """Return the newest entry whose version is at most `version`, or the newest entry if `version` is `auto`."""
         limit = try_parse_version(version)
         versions = ((try_parse_version(entry["version"]), entry) for entry in self.entries.get(name, ()))
@@ -93,16 +93,16 @@ def parse_index(content: bytes, path: str | Path) -> Index:
     if not isinstance(charts, dict):
         raise _make_index_error(path, "entries", "a map of charts")
     for name, entries in charts.items():
-        if not isinstance(entries, list) or not all(map(is_entry, entries)):
+        if not isinstance(entries, list) or not all(map(is_index_entry, entries)):
             raise _make_index_error(path, f"entries.{name}", "a list of charts, each with name, version and digest")
-    return Index({name: _sort_newest_first(map(redact_entry, entries)) for name, entries in charts.items()}, data)
+    return Index({name: _sort_newest_first(map(redact_index_entry, entries)) for name, entries in charts.items()}, data)
 
 
-def make_entry(metadata: Mapping[str, Any], digest: str, url: str) -> Entry:
+def make_index_entry(metadata: Mapping[str, Any], digest: str, url: str) -> Entry:
     """Build a chart's index entry: the data of its Chart.yaml, with the SHA-256 and URL of its archive."""
     timestamp = format_source_date()
     created = {} if timestamp is None else {"created": timestamp}
-    return {**redact_entry(metadata), **created, "digest": digest, "urls": [url]}
+    return {**redact_index_entry(metadata), **created, "digest": digest, "urls": [url]}
 
 
 def parse_version(version: str) -> Version:
@@ -142,12 +142,12 @@ def read_source_date_epoch() -> int | None:
     return int(seconds)
 
 
-def is_file_name(text: str) -> bool:
+def is_safe_file_name(text: str) -> bool:
     """Return whether a chart name or version is a plain file name that cannot escape the output directory."""
     return text not in ("", ".", "..") and not any(character in text for character in "/\\:\0")
 
 
-def is_entry(entry: Any) -> bool:
+def is_index_entry(entry: Any) -> bool:
     """Return whether `entry` is a valid index entry: a map whose `name` and `version` are strings."""
     return isinstance(entry, dict) and all(isinstance(entry.get(key), str) for key in ("name", "version"))
 

@@ -42,7 +42,7 @@ def make_install_evaluator(
 
     @cache
     def load_renderer() -> Renderer:
-        return make_renderer(
+        return make_template_renderer(
             drop_nulls(values), helpers, release, namespace, upgrade=upgrade, chart=chart, version=version
         )
 
@@ -78,7 +78,7 @@ def make_install_evaluator(
         context = template_results.create_install_context(
             values, release, namespace, upgrade=upgrade, chart=chart, version=version
         )
-        output = template_results.try_render(text, context)
+        output = template_results.try_render_template(text, context)
         if output is None:
             raise Rejected([_report_needs_helm(values, text)])
         if expression.plain:
@@ -91,7 +91,7 @@ def make_install_evaluator(
     return evaluate
 
 
-def make_renderer(
+def make_template_renderer(
     values: Mapping[str, Any],
     helpers: Sequence[str],
     release: str,

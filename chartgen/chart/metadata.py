@@ -97,7 +97,7 @@ def _format_maintainer(maintainer: Mapping[str, str]) -> str:
     return f"{maintainer['name']} <{email}>" if email else maintainer["name"]
 
 
-def parse_changes(annotations: Mapping[str, Any]) -> ChangelogEntries:
+def parse_changelog(annotations: Mapping[str, Any]) -> ChangelogEntries:
     """Return the change list in a chart's annotations; empty if it is not in chartgen's format."""
     text = annotations.get(CHANGES)
     rows = source.read_text(text, CHANGES, any_shape=True).data if isinstance(text, str) and text else []

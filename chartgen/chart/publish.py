@@ -60,7 +60,7 @@ def write_archive(name: str, files: Mapping[str, str], path: str | os.PathLike[s
     return target
 
 
-def publish(chart: ChartContent, directory: str | os.PathLike[str], *, folder: Folder = "version") -> Published:
+def publish_content(chart: ChartContent, directory: str | os.PathLike[str], *, folder: Folder = "version") -> Published:
     """Write a chart's archive, index entry and chart directory to an output directory.
 
     `folder` selects the location of the chart directory, or omits it. Raise `Rejected` if this version is already
@@ -102,11 +102,11 @@ def stage_chart(
         (chart_staging / _ARCHIVE).write_bytes(chart.archive)
         if folder not in ("none", False):
             atomic.write_files(chart.files, chart_staging / _DIRECTORY)
-    entry = entry or index.make_entry(chart.metadata, chart.digest, f"{chart.name}-{chart.version}.tgz")
+    entry = entry or index.make_index_entry(chart.metadata, chart.digest, f"{chart.name}-{chart.version}.tgz")
     return StagedChart(entry, chart_staging, folder, chart.inputs)
 
 
-def stage_copy(entry: index.Entry, root: Path, staging: Path) -> StagedChart:
+def stage_chart_copy(entry: index.Entry, root: Path, staging: Path) -> StagedChart:
     """Copy a chart's archive, and its chart directory if it has one, from `root` to `staging`."""
     chart_staging = Path(tempfile.mkdtemp(dir=staging))
     _, archive = get_chart_paths(entry, root)
@@ -181,7 +181,7 @@ def get_chart_paths(entry: index.Entry, root: Path, folder: Folder = "version") 
     """Return the paths of a chart's directory and archive. If `folder` is "none", the directory is `root`."""
     name, version = entry["name"], entry["version"]
     for part in (name, version):
-        if not index.is_file_name(part):
+        if not index.is_safe_file_name(part):
             reject(
                 "bad-chart-name",
                 f"chart name or version {part!r} cannot be used in a file name",

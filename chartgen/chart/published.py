@@ -64,7 +64,7 @@ def _find_committed_entry(root: Path, name: str, stored_index: index.Index) -> i
         return None
     metadata = source.read_file(str(directory / "Chart.yaml")).data
     matches = [entry for entry in stored_index.entries[name] if metadata.items() <= entry.items()]
-    if not index.is_entry(metadata) or matches[:1] == [*stored_index.entries[name][:1]]:
+    if not index.is_index_entry(metadata) or matches[:1] == [*stored_index.entries[name][:1]]:
         return None
     return matches[0] if matches else next(_iter_chart_entries([directory]), None)
 
@@ -88,18 +88,18 @@ def _iter_chart_entries(charts: Iterable[Path]) -> Iterator[index.Entry]:
             metadata = source.read_text(files["Chart.yaml"], str(path)).data
         except Rejected:
             continue
-        if not index.is_entry(metadata):
+        if not index.is_index_entry(metadata):
             continue
         name, version = metadata["name"], metadata["version"]
         if path.is_file():
-            yield index.make_entry(metadata, compute_digest(name, path), path.name)
+            yield index.make_index_entry(metadata, compute_chart_digest(name, path), path.name)
         elif (path.name == name or path.parts[-2:] == (name, version)) and is_compiled_by_chartgen(
             files["Chart.yaml"].decode()
         ):
-            yield index.make_entry(metadata, compute_digest(name, path), f"{name}-{version}.tgz")
+            yield index.make_index_entry(metadata, compute_chart_digest(name, path), f"{name}-{version}.tgz")
 
 
-def compute_digest(name: str, path: Path) -> str:
+def compute_chart_digest(name: str, path: Path) -> str:
     """Return the SHA-256 of a chart's archive. A chart directory is packed first."""
     if path.is_file():
         return hashlib.sha256(path.read_bytes()).hexdigest()

@@ -7,7 +7,7 @@ from chartgen import schema
 from chartgen.findings import KeyPath, format_path
 from chartgen.render import scalar
 from chartgen.render.document import drop_nulls
-from chartgen.secrets.conceal import conceal
+from chartgen.secrets.conceal import redact_for_publishing
 from chartgen.values import tree
 from chartgen.values.user_text import format_code_cell
 
@@ -64,7 +64,7 @@ def _format_install_values_section(values: Mapping[str, Any], install_values: Se
     if not install_values:
         return ""
     rows = "".join(
-        f"| {format_code_cell(format_path(path))} | {format_code_cell(scalar.format_truncated_json(conceal(tree.get_value(values, path), path)))} |\n"
+        f"| {format_code_cell(format_path(path))} | {format_code_cell(scalar.format_truncated_json(redact_for_publishing(tree.get_value(values, path), path)))} |\n"
         for path in install_values
     )
     return (
@@ -82,4 +82,4 @@ def _iter_overrides(node: Any, default: Any, path: tuple[str, ...]) -> Iterator[
             yield from _iter_overrides(item, default.get(key), (*path, key))
     # Helm drops nulls from a chart's own values
     elif drop_nulls(node) != drop_nulls(default):
-        yield format_path(path), scalar.format_truncated_json(conceal(node, path))
+        yield format_path(path), scalar.format_truncated_json(redact_for_publishing(node, path))

@@ -265,7 +265,7 @@ def _build_charts(
         # `index merge` reads the directory of every shard, even one without charts
         index_file.parent.mkdir(parents=True, exist_ok=True)
         write_file(index_file, index.Index().format_yaml().encode())
-    return charts.build_and_report(
+    return charts.build_and_report_charts(
         chosen_charts, output, fail_on, extra.bump, extra.scheduler, plain_http=extra.plain_http
     )
 
@@ -276,7 +276,7 @@ def _compile_chart(build: Build, inputs: ValuesArguments, transforms: Transforms
     if build.baseline is not None and transforms is not None and (baseline := transforms.baseline) is not None:
         running = inspect_manifests(baseline.objects) if baseline.is_complete else baseline.helm_release
         options = options.with_candidates(running._replace(release=baseline.release, namespace=baseline.namespace))
-    return pipeline.compile_sources(inputs.read(expected=True), options)
+    return pipeline.compile_sources(inputs.load_inputs(expected=True), options)
 
 
 def _add_baseline(requested: Build, transforms: Transforms | None) -> Transforms | None:

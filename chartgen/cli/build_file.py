@@ -46,7 +46,7 @@ def resolve_charts(build_file: BuildFile, choice: ChartSelection, output: Output
         shard, shard_count = choice.shard
         # adjacent charts take similar time, so giving each shard every Nth chart balances the load
         selected = selected._replace(builds=selected.builds[shard - 1 :: shard_count])
-    return selected._replace(builds=tuple(map(apply_flags, selected.builds)))
+    return selected._replace(builds=tuple(map(apply_command_line_options, selected.builds)))
 
 
 def load_project_charts(build_file: BuildFile) -> ProjectCharts:
@@ -62,7 +62,7 @@ def load_project_charts(build_file: BuildFile) -> ProjectCharts:
     return charts._replace(findings=(*charts.findings, empty))
 
 
-def apply_flags(build: Build) -> Build:
+def apply_command_line_options(build: Build) -> Build:
     """Return a build with its chartgen.yaml settings overridden by command-line options."""
     context = click.get_current_context()
     overrides = {option: context.params[option] for option in _OVERRIDING_OPTIONS if is_on_command_line(option)}
@@ -88,7 +88,7 @@ def select_charts(all_charts: ProjectCharts, names: tuple[str, ...]) -> ProjectC
     for name in names:
         # a chart may be missing because its entry is invalid, which the findings report
         if not all_charts.match_names([name]) and not has_errors(all_charts.findings):
-            suggestion = suggest.find_closest(name, sorted({build.name for build in all_charts.builds}))
+            suggestion = suggest.find_closest_name(name, sorted({build.name for build in all_charts.builds}))
             hint = f"; did you mean {suggestion}?" if suggestion else ""
             raise click.BadParameter(f"{project.FILE} has no chart named {name}{hint}", param_hint="--chart")
     return all_charts._replace(builds=all_charts.match_names(names))
@@ -116,10 +116,10 @@ def _select_changed_charts(
     selected: ProjectCharts, all_charts: ProjectCharts, since: str, output: Output
 ) -> ProjectCharts:
     """Return the selected charts that have changed since the git revision `since`, and print their number."""
-    from chartgen.project.changed import find_changes
+    from chartgen.project.changed import find_changed_charts
 
     revision, warnings = open_revision(since)
-    changes = find_changes(all_charts, revision)
+    changes = find_changed_charts(all_charts, revision)
     changed = {(pair.new.output, pair.new.name) for pair in changes.changed}
     builds = tuple(build for build in selected.builds if (build.output, build.name) in changed)
     # not findings about the charts, so they do not count for --fail-on
@@ -176,7 +176,7 @@ class ChartInput(NamedTuple):
                 warn_about_unused_values(self.inputs, output)
             values_files = self.inputs.files if require_values else ()
             transforms = baseline_file.add_stored_baseline(values_files, self.adjustments.load())
-            loaded = self.inputs.read(expected=require_values)
+            loaded = self.inputs.load_inputs(expected=require_values)
             options = Options(selection=build_file.selection, transforms=transforms, **fields)
             return loaded, options.with_candidates(*TargetFinder(build_file).inspect_files(self.inputs.files))
         build = resolve_single_chart(build_file, self.chart_name, self.inputs, self.adjustments, output)

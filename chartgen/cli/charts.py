@@ -25,7 +25,7 @@ from chartgen.report.finding import attach_fallback_locations
 from chartgen.target.text import serialize_target
 
 
-def check_and_report(build_file: BuildFile, choice: ChartSelection, output: Output, fail_on: str) -> int:
+def check_and_report_charts(build_file: BuildFile, choice: ChartSelection, output: Output, fail_on: str) -> int:
     """Check the selected charts, print the findings, and return the exit code."""
     findings, results = check_charts(resolve_charts(build_file, choice, output), output)
     output.write_check_report(findings)
@@ -39,8 +39,10 @@ def check_charts(charts: ProjectCharts, output: Output) -> tuple[list[Finding], 
     """Check charts; return their merged findings and the result of each chart."""
     results = []
     with _show_progress(len(charts.builds), "checking", output) as advance:
-        for result in fleet.check_all(charts):
-            output.detail(f"checked {result.build.name}: {text.format_counts(result.findings) or 'no findings'}")
+        for result in fleet.check_all_charts(charts):
+            output.detail(
+                f"checked {result.build.name}: {text.format_severity_counts(result.findings) or 'no findings'}"
+            )
             results.append(result)
             advance()
     return attach_fallback_locations(
@@ -56,7 +58,7 @@ def _list_findings_requiring_charts(charts: ProjectCharts) -> list[Finding]:
     ]
 
 
-def build_and_report(
+def build_and_report_charts(
     charts: ProjectCharts,
     output: Output,
     fail_on: str,
@@ -109,7 +111,7 @@ def _build_with_progress(
             advance()
 
         try:
-            return fleet.build_all(
+            return fleet.build_all_charts(
                 charts, step=step, fail_on=fail_on, scheduler=scheduler, plain_http=plain_http, on_built=record_progress
             )
         except fleet.SchedulerUnavailableError as error:
@@ -123,7 +125,7 @@ def report_staleness(charts: ProjectCharts, output: Output, fail_on: str) -> int
     """Compare charts with their output directories, print which are stale, and return the exit code."""
     comparisons = []
     with _show_progress(len(charts.builds), "comparing", output) as advance:
-        for comparison in fleet.compare_all(charts):
+        for comparison in fleet.compare_all_charts(charts):
             comparisons.append(comparison)
             advance()
     return print_stale_charts(comparisons, _list_findings_requiring_charts(charts), output, fail_on)

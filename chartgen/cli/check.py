@@ -32,7 +32,7 @@ def _validate_chart_version(_: click.Context, __: click.Parameter, text: str | N
     # imported lazily: few checks have a chart version
     from chartgen.schema import version_ranges
 
-    if not version_ranges.is_range(text):
+    if not version_ranges.is_version_range(text):
         raise click.BadParameter(
             f"{text!r} is not a chart version; expected a version or range, such as 1.6.3 or 1.6.x"
         )
@@ -102,14 +102,16 @@ def check(
             # imported lazily: only chartgen.yaml needs the multi-chart code
             from chartgen.cli import charts
 
-            return charts.check_and_report(build_file, choice, output, fail_level)
+            return charts.check_and_report_charts(build_file, choice, output, fail_level)
         if not paths and inputs == ValuesArguments():
             raise click.UsageError(
                 "Specify a values file, a directory, or - for standard input; or list charts in chartgen.yaml."
             )
         with cache_pipes():
             read_build_file = partial(common.read_build_file, select, ignore)
-            subjects = check_paths.resolve_paths(paths, inputs, read_build_file, output, skip_others=skip_others)
+            subjects = check_paths.resolve_check_subjects(
+                paths, inputs, read_build_file, output, skip_others=skip_others
+            )
             options = Options(**compiling._asdict(), selection=build_file.selection, chart_version=chart_version)
             findings, finder = [*subjects.findings], TargetFinder(build_file)
             groups = [inputs._replace(files=(*inputs.files, file)) for file in subjects.files] if paths else [inputs]
@@ -148,7 +150,7 @@ def _write_report_on_failure(output: Output) -> Iterator[None]:
 
 def _check_inputs(inputs: ValuesArguments, options: Options, output: Output) -> list[Finding]:
     """Merge the values files and flags in `inputs`, and return their findings."""
-    loaded = inputs.read()
+    loaded = inputs.load_inputs()
     if not inputs.flags and not loaded.findings and all(map(is_empty_pipe, inputs.files)):
         name, hint = (
             get_display_name(inputs.files[0]),
@@ -158,10 +160,10 @@ def _check_inputs(inputs: ValuesArguments, options: Options, output: Output) -> 
     findings = [
         finding
         for part in parent_values.split_by_subchart(loaded)
-        for finding in pipeline.check(part, options).findings
+        for finding in pipeline.run_pipeline(part, options).findings
     ]
     names = [*inputs.files, *(f"--{kind} {value}" for kind, value in inputs.flags)]
-    output.detail(f"checked {', '.join(names)}: {text.format_counts(findings) or 'no findings'}")
+    output.detail(f"checked {', '.join(names)}: {text.format_severity_counts(findings) or 'no findings'}")
     return attach_fallback_locations(findings, inputs.files)
 
 

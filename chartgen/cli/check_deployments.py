@@ -26,7 +26,7 @@ def check_and_print_deployments(
     deployments: Sequence[Deployment], inputs: ValuesArguments, options: Options, output: Output
 ) -> DeploymentsReport:
     """Check each deployment and print a line about it. Its values override -f files, and --set flags override both."""
-    loaded = inputs.read()
+    loaded = inputs.load_inputs()
     below = tuple(Layer(source) for source in loaded.sources if not source.name.startswith("--"))
     above = tuple(Layer(source) for source in loaded.sources if source.name.startswith("--"))
     results: list[DeploymentResult] = []

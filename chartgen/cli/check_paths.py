@@ -29,7 +29,7 @@ class CheckSubjects(NamedTuple):
     snapshots: Sequence["Snapshot"] = ()
 
 
-def resolve_paths(
+def resolve_check_subjects(
     paths: Sequence[str],
     inputs: ValuesArguments,
     read_build_file: Callable[[], BuildFile],
@@ -56,7 +56,7 @@ def resolve_paths(
 
     search = deployment_search.find_deployments([*directories, *declaring])
     for path in plans:
-        search = deployment_search.add_plan(search, files.get_display_name(path), contents[path])
+        search = deployment_search.add_terraform_plan(search, files.get_display_name(path), contents[path])
     handled = {path for path in declaring if _is_deployment_or_template_file(path, search, skip_others=skip_others)} | {
         *plans
     }

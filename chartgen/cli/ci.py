@@ -98,15 +98,15 @@ def comment_on_github(
     head_repository: str,
 ) -> int:
     """Post a pull request's impact to the job summary and as a comment."""
-    code, text = _run_diff(values, arguments, diff_arguments, partial(github.fetch_base, base, head))
+    code, text = _run_diff(values, arguments, diff_arguments, partial(github.fetch_base_commit, base, head))
     if not text:
         return code
     github.append_to_summary(text)
     try:
         github.publish_comment(number, text, key=[values, *arguments, *diff_arguments])
-    except github.ApiError as error:
+    except github.GitHubApiError as error:
         is_failure = bool(values) and github.can_have_write_access(head_repository)
-        github.annotate(
+        github.print_annotation(
             "error" if is_failure else "notice", f"could not post the comment; see the job summary instead. {error}"
         )
         return code or (FINDINGS if is_failure else SUCCESS)
@@ -156,7 +156,7 @@ def _run_check(arguments: Sequence[str], *options: str, fail_on: str) -> int:
     paths = [] if any(parsed.get(name) for name in ("paths", *_CHART_OPTIONS)) else ["."]
     end = arguments.index("--") if "--" in arguments else len(arguments)
     options = (*options, f"--fail-on={fail_on}") if fail_on else options
-    return commands.run(["check", *arguments[:end], *options, *arguments[end:], *paths])
+    return commands.run_command(["check", *arguments[:end], *options, *arguments[end:], *paths])
 
 
 def _run_diff(
@@ -174,12 +174,12 @@ def _run_diff(
         file = Path(directory, "comment.md")
         try:
             options = (f"--changed-since={fetch_base()}", "--format=markdown", f"--output-file={file}")
-            code = commands.run(["diff", *arguments, *options, *(["--", values] if values else [])])
+            code = commands.run_command(["diff", *arguments, *options, *(["--", values] if values else [])])
         except git.GitError as error:
             print(f"error: cannot fetch the base commit: {error}", file=sys.stderr)
             code = USAGE_ERROR
         # replace any comment about an earlier push
-        failure = comment.format_failure(
+        failure = comment.format_failure_comment(
             [Finding("cannot-compare", "`chartgen diff` failed; see the job log for details")]
         )
         text = file.read_text(encoding="utf-8", errors="replace") if file.is_file() else failure

@@ -10,7 +10,7 @@ import click
 
 from chartgen import bundle
 from chartgen.cli.exit_codes import USAGE_ERROR
-from chartgen.secrets.redact import redact_words
+from chartgen.secrets.redact import redact_quoted_arguments
 from chartgen.version import __version__
 
 
@@ -109,7 +109,7 @@ def cli() -> None:
     """
 
 
-def run(arguments: Sequence[str]) -> int:
+def run_command(arguments: Sequence[str]) -> int:
     """Run a command line and return its exit code. Usage errors are printed; other exceptions propagate."""
     if "_CHARTGEN_COMPLETE" in os.environ:
         from chartgen.cli import shells
@@ -125,7 +125,7 @@ def run(arguments: Sequence[str]) -> int:
             error = click.UsageError(f"No such option {error.option_name!r}. {advice}.", error.ctx)
         message = io.StringIO()
         error.show(message)
-        click.echo(redact_words(message.getvalue(), arguments), err=True, nl=False)
+        click.echo(redact_quoted_arguments(message.getvalue(), arguments), err=True, nl=False)
         return USAGE_ERROR
 
 

@@ -54,7 +54,7 @@ def find_deployments(paths: Sequence[str]) -> DeploymentSearch:
     return DeploymentSearch(deployments, findings, own_files, classifications, has_other_chart, snapshots)
 
 
-def add_plan(search: DeploymentSearch, name: str, content: bytes) -> DeploymentSearch:
+def add_terraform_plan(search: DeploymentSearch, name: str, content: bytes) -> DeploymentSearch:
     """Add the deployments in the output of `terraform show -json`."""
     # imported lazily: it loads the HCL parser
     from chartgen.discovery.terraform.plan import read_plan

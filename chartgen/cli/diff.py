@@ -106,7 +106,7 @@ def diff(
                     "With --changed-since, -f and --set require a FILE; they do not apply to charts in chartgen.yaml."
                 )
             format_details = partial(_format_chart_details, output, objects, spelling=spelling)
-            return diff_changed_charts.compare_charts(
+            return diff_changed_charts.compare_changed_charts(
                 build_file, chart_names, changed_since, fail_on, format_details, output
             )
         if chart_names:
@@ -122,7 +122,7 @@ def diff(
             options = Options(**compiling._asdict(), selection=build_file.selection, transforms=adjustments.load())
             options = options.with_candidates(target_flags, *_iter_target_candidates(old, new, inputs, build_file))
             if changed_since is not None:
-                old_state, new_state, gaps = diff_changed_file.read_states(
+                old_state, new_state, gaps = diff_changed_file.read_states_since_revision(
                     new, changed_since, inputs, adjustments, options
                 )
             else:
@@ -151,7 +151,9 @@ def diff(
     ):
         _print_helm_command(result, old_state, new_state, target, output)
     return (
-        FINDINGS if gate.is_level_reached(fail_on, result.consequence, is_changed=gate.has_changes(result)) else SUCCESS
+        FINDINGS
+        if gate.is_fail_level_reached(fail_on, result.consequence, is_changed=gate.has_changes(result))
+        else SUCCESS
     )
 
 
@@ -162,7 +164,7 @@ def _comment_on_errors(output: Output) -> Iterator[None]:
         yield
     except Rejected as rejected:
         if output.format == "markdown":
-            output.write(comment.format_failure(rejected.diagnostics))
+            output.write(comment.format_failure_comment(rejected.diagnostics))
         raise
 
 
@@ -190,8 +192,8 @@ def _read_states(
     with cache_pipes():
         old_state, new_state = comparison.load_states(old, new, inputs, options, resolve_target(options.candidates))
         gaps = [
-            *gate.check_comparable(old_state, comparison.list_state_paths(old)),
-            *gate.check_comparable(new_state, comparison.list_state_paths(new)),
+            *gate.check_state_comparable(old_state, comparison.list_state_paths(old)),
+            *gate.check_state_comparable(new_state, comparison.list_state_paths(new)),
         ]
     return old_state, new_state, gaps
 
@@ -211,7 +213,7 @@ def _iter_target_candidates(
     old: str, new: str, inputs: ValuesArguments, build_file: BuildFile
 ) -> Iterator[TargetCandidate]:
     """Yield the target candidates from both states and from chartgen.yaml."""
-    yield from (*comparison.inspect_state(old), *comparison.inspect_state(new))
+    yield from (*comparison.find_state_targets(old), *comparison.find_state_targets(new))
     finder = TargetFinder(build_file)
     yield from finder.inspect_files(*([*inputs.files, *comparison.list_state_paths(state)] for state in (new, old)))
 
@@ -278,7 +280,7 @@ def _print_difference(
     if description := describe_target(new_state.target):
         output.info(f"target: {description}")
     if output.format == "markdown":
-        output.write(comment.format_comment(result, spelling=spelling, findings=findings))
+        output.write(comment.format_diff_comment(result, spelling=spelling, findings=findings))
     else:
         output.write(_format_text_diff(output, objects, result, spelling=spelling))
 
@@ -298,7 +300,7 @@ def _format_chart_details(output: Output, objects: Sequence[str], result: Upgrad
     if output.format == "json":
         return difference.serialize_diff(result)
     if output.format == "markdown":
-        return comment.format_comment(result, spelling=spelling)
+        return comment.format_diff_comment(result, spelling=spelling)
     return (
         _format_text_diff(output, objects, result, spelling=spelling) if output.verbose or objects or spelling else None
     )

@@ -9,7 +9,7 @@ from itertools import zip_longest
 from typing import Any
 
 from chartgen import diff
-from chartgen.cli.build_file import apply_flags, load_project_charts, open_revision, select_charts
+from chartgen.cli.build_file import apply_command_line_options, load_project_charts, open_revision, select_charts
 from chartgen.cli.chart_options import ChartSelection, is_project_run
 from chartgen.cli.exit_codes import FINDINGS, SUCCESS
 from chartgen.cli.output import Output
@@ -23,7 +23,7 @@ from chartgen.findings import Finding, Rejected, has_errors
 from chartgen.project import BuildFile, fleet
 from chartgen.project.batch import BuildResult
 from chartgen.project.build import Build
-from chartgen.project.changed import ChangedChart, find_changes
+from chartgen.project.changed import ChangedChart, find_changed_charts
 from chartgen.project.file_source import DiskFiles, ValuesFiles
 from chartgen.project.revision import Revision
 from chartgen.project.states import RevisionTargets, compile_state
@@ -35,7 +35,7 @@ from chartgen.values.user_text import replace_nonprintable
 _COLUMN_WIDTHS = (32, 40, 40)
 
 
-def compare_charts(
+def compare_changed_charts(
     build_file: BuildFile,
     names: Sequence[str],
     since: str,
@@ -46,7 +46,7 @@ def compare_charts(
     """Compare the charts that a branch changes, print the result, and return the exit code."""
     revision, warnings = open_revision(since)
     current = load_project_charts(build_file)
-    changes = find_changes(current, revision)
+    changes = find_changed_charts(current, revision)
     if not changes.removed:
         is_project_run(build_file, ValuesArguments(), ChartSelection(changed_since=since))
     selected = select_charts(current._replace(builds=(*current.builds, *changes.removed)), tuple(names))
@@ -65,7 +65,7 @@ def compare_charts(
         return FINDINGS
     if fail_on != "never" and has_errors(findings):
         return FINDINGS
-    fails = (gate.is_level_reached(fail_on, chart.consequence, is_changed=chart.is_changed) for chart in charts)
+    fails = (gate.is_fail_level_reached(fail_on, chart.consequence, is_changed=chart.is_changed) for chart in charts)
     return FINDINGS if any(fails) else SUCCESS
 
 
@@ -90,13 +90,13 @@ class _RevisionComparer:
     def compare_pairs(self, pairs: Sequence[ChangedChart]) -> Iterator[ChartChange]:
         """Yield a summary of the change between each pair of old and new charts."""
         for pair in pairs:
-            yield self._compare_chart(apply_flags(pair.new), pair.old)
+            yield self._compare_chart(apply_command_line_options(pair.new), pair.old)
             # Jinja macros form reference cycles, and automatic garbage collection rarely runs
             gc.collect(0)
 
     def list_errors(self) -> list[Finding]:
         """Return the old and new charts' errors so far, deduplicated and labeled with chart names."""
-        build_file_errors = [gate.report_old_error(error, self._since) for error in self._old_errors]
+        build_file_errors = [gate.convert_old_revision_error(error, self._since) for error in self._old_errors]
         return [*build_file_errors, *fleet.merge_findings(self._failures)]
 
     def _compare_chart(self, build: Build, old: Build | None) -> ChartChange:
@@ -125,7 +125,7 @@ class _RevisionComparer:
     def _compile_old_chart(self, old: Build, new: Build) -> ReleaseState:
         """Compile a chart from the revision's files. Raise `Rejected` if it fails even in lenient mode."""
         # flags apply to both sides, but --consul must not hide the Consul version that the old chart is known to have
-        old = apply_flags(old)._replace(consul=old.consul, candidates=())
+        old = apply_command_line_options(old)._replace(consul=old.consul, candidates=())
         old = self._revision_targets.prepare_old_build(old, new)
         flags = (candidate for candidate in new.candidates if candidate.origin is TargetOrigin.FLAG)
         old = old.with_candidates(*(TargetCandidate(TargetOrigin.DEFAULT, consul=flag.consul) for flag in flags))
@@ -141,7 +141,7 @@ class _RevisionComparer:
         return replace(state, flags=tuple(flag for flag in state.flags or () if flag != "--lenient"))
 
     def _record_old_errors(self, build: Build, errors: Sequence[Finding], hint: str = "") -> None:
-        findings = (replace(gate.report_old_error(error, self._since), hint=hint) for error in errors)
+        findings = (replace(gate.convert_old_revision_error(error, self._since), hint=hint) for error in errors)
         self._failures.append(BuildResult(build, tuple(findings)))
 
 

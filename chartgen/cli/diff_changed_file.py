@@ -21,7 +21,7 @@ from chartgen.values import files, source
 from chartgen.values.inputs import ValuesArguments
 
 
-def read_states(
+def read_states_since_revision(
     state: str, since: str, inputs: ValuesArguments, adjustments: TransformFlags, options: Options
 ) -> tuple[ReleaseState, ReleaseState, list[Finding]]:
     """Return a state at revision `since`, the same state in the working tree, and any gaps in the comparison.
@@ -32,7 +32,7 @@ def read_states(
     revision, warnings = open_revision(since)
     target, label = resolve_target(options.candidates), groups.abbreviate_revision(since)
     new = diff.load_state(state, inputs, options, target, with_causes=True)
-    gaps = [*gate.check_comparable(new, diff.list_state_paths(state))]
+    gaps = [*gate.check_state_comparable(new, diff.list_state_paths(state))]
 
     state, inputs, adjustments = _make_paths_relative(state, inputs, adjustments)
     state_files = diff.list_state_paths(state)
@@ -55,10 +55,10 @@ def read_states(
             )
             # the files in the working tree hold the new values
             old = replace(diff.summarize_old_errors(old, is_strict=options.strict), input_options=None)
-            gaps += gate.check_comparable(old, state_files)
+            gaps += gate.check_state_comparable(old, state_files)
     except Rejected as rejected:
         raise Rejected(
-            [gate.report_old_error(error, label) for error in gate.select_errors(rejected.diagnostics)]
+            [gate.convert_old_revision_error(error, label) for error in gate.select_errors(rejected.diagnostics)]
         ) from None
     if is_new:
         hint = "if the file was renamed, commit the rename separately; for a first installation, omit --fail-on"

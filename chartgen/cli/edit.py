@@ -32,9 +32,9 @@ from chartgen.findings.hints import format_file_command
 from chartgen.project import BuildFile
 from chartgen.rewrite import fix as fixes
 from chartgen.rewrite import subchart
-from chartgen.rewrite.context import EditContext, read_sources
+from chartgen.rewrite.context import EditContext, load_values_files
 from chartgen.rewrite.deployment_fix import DeploymentEdits
-from chartgen.rewrite.tidy import tidy_text
+from chartgen.rewrite.tidy import tidy_values_text
 from chartgen.rewrite.yaml_edits import NotEditable
 from chartgen.schema import chart_versions
 from chartgen.values import source
@@ -66,9 +66,9 @@ def _resolve_chart_version(_: click.Context, __: click.Parameter, text: str | No
     """Return the official chart version that matches the --from argument. Raise BadParameter if none does."""
     if text is None:
         return None
-    if version := chart_versions.find_version(text):
+    if version := chart_versions.find_recorded_version(text):
         return version
-    versions = chart_versions.list_versions()
+    versions = chart_versions.list_chart_versions()
     raise click.BadParameter(
         f"{text} is not a version of the official chart. Expected MAJOR.MINOR.PATCH between {versions[0]} and "
         f"{versions[-1]}, as in the CHART column of `helm list` (not the Consul version under APP VERSION)."
@@ -125,12 +125,14 @@ def fix(
     context = EditContext(paths, others, _read_build_file_or_defaults(output), since, search.deployments)
     # -f and chartgen.yaml state how a values file is used, and take precedence over its deployments
     paths = [
-        path for path in paths if others or context.is_listed(path) or Path(path).resolve() not in search.own_files
+        path
+        for path in paths
+        if others or context.is_in_build_file(path) or Path(path).resolve() not in search.own_files
     ]
     options, excluded = Options(chart_version=since), {Path(path).resolve() for path in paths}
     plans = edit_deployments.plan_fixes(search.snapshots, files, options, excluded=excluded, unsafe_fixes=unsafe_fixes)
     results = [_apply_deployment_edits(snapshot, edits, output, only_diff=only_diff) for snapshot, edits in plans]
-    edit = partial(_fix_in_context, fixes.fix_text, context, unsafe_fixes=unsafe_fixes)
+    edit = partial(_fix_in_context, fixes.fix_values_text, context, unsafe_fixes=unsafe_fixes)
     return _edit_files(paths, edit, output, only_diff=only_diff, alone=not others, earlier=results)
 
 
@@ -166,7 +168,7 @@ def migrate(
         output.info(f"{path}: converting from chart {version}, which its deployment pins")
     if since is None and len(pinned) < len(paths):
         output.info("no chart version given (--from CHART_VERSION); keeping every value that some chart version needs")
-    edit = partial(_fix_in_context, fixes.migrate_text, context, unsafe_fixes=unsafe_fixes)
+    edit = partial(_fix_in_context, fixes.migrate_values_text, context, unsafe_fixes=unsafe_fixes)
     return _edit_files(paths, edit, output, only_diff=only_diff, alone=not others)
 
 
@@ -197,7 +199,7 @@ def tidy(
       chartgen tidy --from 2.0.3 --sort values.yaml
       chartgen tidy -f base.yaml production.yaml
     """
-    sources = read_sources(below)
+    sources = load_values_files(below)
     search = _find_edited_deployments(files)
     paths = _find_editable_files(files, search, output, skip_others=skip_others, only_diff=only_diff)
     context = EditContext(paths, (), _read_build_file_or_defaults(output), since, search.deployments)
@@ -206,7 +208,7 @@ def tidy(
         overrides = () if below else context.list_overrides(name)
         version = context.find_chart_version(name)
         with context.use_consul(text, name):
-            return tidy_text(text, name, sources, ordered=ordered, set_elsewhere=overrides, since=version)
+            return tidy_values_text(text, name, sources, ordered=ordered, set_elsewhere=overrides, since=version)
 
     return _edit_files(paths, edit, output, only_diff=only_diff, alone=not below)
 
@@ -222,8 +224,8 @@ def suggest_fix(findings: Sequence[Finding], snapshots: Sequence[Snapshot] = ())
         {file for file, _, _ in fixable if Path(file).is_file() and not classify.is_chart_defaults_file(Path(file))}
     )
     context = EditContext(paths, (), _read_build_file_or_defaults(Output(quiet=True)))
-    edit = partial(_fix_in_context, fixes.fix_text, context, unsafe_fixes=False)
-    corrected = [finding.spans[0].source for finding in edit_deployments.list_fixed(snapshots, paths)]
+    edit = partial(_fix_in_context, fixes.fix_values_text, context, unsafe_fixes=False)
+    corrected = [finding.spans[0].source for finding in edit_deployments.list_fixable_findings(snapshots, paths)]
     for file in paths:
         if any(snapshot.list_deployments([file]) for snapshot in snapshots):
             continue
@@ -247,7 +249,7 @@ def _fix_in_context(
     fix_text: Callable[..., EditResult], context: EditContext, text: str, file: str, *, unsafe_fixes: bool
 ) -> EditResult:
     """Fix or migrate a file's text, considering the values files merged with it and the releases that use it."""
-    others, overrides = context.read_others(file), context.list_overrides(file)
+    others, overrides = context.read_other_sources(file), context.list_overrides(file)
     releases = () if unsafe_fixes else context.list_releases(file)
     since = context.find_chart_version(file)
     with context.use_consul(text, file):
@@ -274,13 +276,15 @@ def _find_editable_files(
     """Return the plain values files to edit, expanding each directory into its values files."""
     # the deployments' declarations and templates are edited separately, so they are not reported as skipped
     separate = [file for file in files if edits_deployments and Path(file).resolve() in search.own_files]
-    others = [file for file in files if file not in separate or not edit_deployments.explain_not_plain(file, search)]
+    others = [
+        file for file in files if file not in separate or not edit_deployments.explain_why_not_values_file(file, search)
+    ]
     candidates = values_search.find_values_files(
         others, output, for_writing=True, skip_others=skip_others, known=search.classifications
     )
     paths = []
     for path in candidates.files:
-        if not (reason := edit_deployments.explain_not_plain(path, search)):
+        if not (reason := edit_deployments.explain_why_not_values_file(path, search)):
             paths.append(path)
         elif not edits_deployments or Path(path).resolve() not in search.own_files:
             output.info(f"skipped {path}: {reason}")
@@ -396,7 +400,7 @@ def _edit_text(text: str, file: str, edit: FileEditor, inform: Callable[[str], o
         and (ownership := classify.classify_file(Path(file), loaded.data)).verdict in ("other", "none")
     ):
         inform(f"skipped {file}: {ownership.reason}")
-        return text, (), fixes.check_text(text, name)
+        return text, (), fixes.check_values_text(text, name)
     return after, applied, remaining
 
 
@@ -426,4 +430,4 @@ def _edit_subcharts(
 def _check_subcharts(text: str, name: str) -> list[Finding]:
     """Return the findings for each Consul subchart's values in a parent chart's values file."""
     subcharts = parent_values.split_by_subchart(LoadedValues((source.read_text(text, name),)))
-    return [finding for values in subcharts for finding in pipeline.check(values, Options()).findings]
+    return [finding for values in subcharts for finding in pipeline.run_pipeline(values, Options()).findings]

@@ -17,7 +17,7 @@ from chartgen.values.user_text import replace_nonprintable
 from chartgen.values.writing import write_file
 
 
-def explain_not_plain(path: str, search: DeploymentSearch) -> str:
+def explain_why_not_values_file(path: str, search: DeploymentSearch) -> str:
     """Return why a file must not be edited as a plain values file, or "" if it may be."""
     real_path = Path(path).resolve()
     known = search.classifications.get(real_path)
@@ -104,6 +104,6 @@ def describe_manual_fixes(edits: DeploymentEdits) -> Iterator[str]:
         yield replace_nonprintable(f"{span.source}:{span.line}: edit by hand: {fix.describe_fix(skipped)} ({reason})")
 
 
-def list_fixed(snapshots: Sequence[Snapshot], paths: Sequence[str]) -> list[Finding]:
+def list_fixable_findings(snapshots: Sequence[Snapshot], paths: Sequence[str]) -> list[Finding]:
     """Return the findings that `chartgen fix` would correct in the deployment files under `paths`."""
     return [finding for _, edits in plan_fixes(snapshots, paths, Options()) for finding in edits.fixed]

@@ -43,7 +43,7 @@ def explain(chart_input: ChartInput, output: Output, query: str, field: str) -> 
     """
     loaded, options = chart_input.read(output)
     # invalid values can be explained too
-    checked = pipeline.check(loaded, options._replace(strict=False, selection=Selection()))
+    checked = pipeline.run_pipeline(loaded, options._replace(strict=False, selection=Selection()))
     with options.resolve_target(loaded.sources).use_consul():
         if output.format == "json":
             output.write_json((), explained=explanations.explain_as_data(query, checked, field))

@@ -16,13 +16,13 @@ from chartgen.values.user_text import replace_nonprintable
 _MARKER = "<!-- chartgen diff -->\n"
 
 
-class ApiError(Exception):
+class GitHubApiError(Exception):
     """Raised when a request to GitHub fails."""
 
 
-def fetch_base(base: str, head: str) -> str:
+def fetch_base_commit(base: str, head: str) -> str:
     """Fetch a pull request's base commit, and return its ID for `--changed-since`."""
-    parents = git.list_parents("HEAD")
+    parents = git.list_parent_commits("HEAD")
     # GitHub checks out a merge into the base branch, which may be ahead of the event's base commit
     if len(parents) == 2 and git.resolve_commit("HEAD") != head:
         git.fetch_commit(parents[0])
@@ -37,7 +37,7 @@ def can_have_write_access(head_repository: str) -> bool:
     return not is_fork and os.environ.get("GITHUB_ACTOR") != "dependabot[bot]"
 
 
-def annotate(level: str, message: str) -> None:
+def print_annotation(level: str, message: str) -> None:
     """Print a workflow command that shows `message` as an annotation on the workflow run."""
     print(f"::{level} title=chartgen::{replace_nonprintable(' '.join(message.split())).replace('%', '%25')}")
 
@@ -74,7 +74,7 @@ def _is_own_comment(comment: dict[str, Any]) -> bool:
 
     A job or app token has no user, so any bot's comment counts.
     """
-    with suppress(ApiError):
+    with suppress(GitHubApiError):
         return bool(comment["user"]["login"] == _call_github_api("user", "--jq", ".login").strip())
     return bool(comment["user"]["type"] == "Bot")
 
@@ -84,8 +84,8 @@ def _call_github_api(*arguments: str) -> str:
     try:
         result = subprocess.run(["gh", "api", *arguments], capture_output=True, encoding="utf-8", check=False)
     except FileNotFoundError:
-        raise ApiError("The GitHub CLI (gh) is not installed.") from None
+        raise GitHubApiError("The GitHub CLI (gh) is not installed.") from None
     if result.returncode:
         hint = " The token needs the `pull-requests: write` permission." if "HTTP 403" in result.stderr else ""
-        raise ApiError(f"{result.stderr.strip()}{hint}")
+        raise GitHubApiError(f"{result.stderr.strip()}{hint}")
     return result.stdout

@@ -79,7 +79,7 @@ def _format_sbom(state: ReleaseState, used_images: Sequence[Image]) -> str:
         if error.name not in ("cyclonedx", "packageurl"):
             raise
         raise click.UsageError(
-            f"--format cyclonedx requires the sbom extra; {optional_deps.suggest_install('sbom')}"
+            f"--format cyclonedx requires the sbom extra; {optional_deps.suggest_installing_extra('sbom')}"
         ) from None
     return sbom.format_cyclonedx(used_images, state.chart or state.name, state.version)
 

@@ -101,7 +101,7 @@ def _create_starter_file(file: str | None, location: str | None, *, full: bool, 
         )
     if location and "://" not in location:
         schema = Path(location)
-        if force and schema.exists() and not starter.is_schema(schema):
+        if force and schema.exists() and not starter.is_json_schema_file(schema):
             raise click.UsageError(f"{schema} exists and is not a JSON Schema. Pass another path to --schema.")
         if file and (force or not schema.exists()):
             write_file(schema, starter.read_schema(kind))

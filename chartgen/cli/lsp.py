@@ -27,6 +27,6 @@ def lsp(stdio: bool) -> int:
         if error.name not in ("pygls", "lsprotocol"):
             raise
         raise click.UsageError(
-            f"The language server requires the lsp extra; {optional_deps.suggest_install('lsp')}"
+            f"The language server requires the lsp extra; {optional_deps.suggest_installing_extra('lsp')}"
         ) from None
     return server.run_server()

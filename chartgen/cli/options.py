@@ -315,7 +315,7 @@ def _parse_finding_codes(arguments: Iterable[str], option: str) -> tuple[str, ..
             continue
         old_codes = fnmatch.filter(OLD_CODES, code)
         if not old_codes:
-            suggestion = suggest.find_closest(code, known_codes)
+            suggestion = suggest.find_closest_name(code, known_codes)
             hint = f"did you mean {suggestion}?" if suggestion else "run `chartgen rules` to list the codes."
             raise click.BadParameter(f"unknown finding code {code}; {hint}", param_hint=option)
         codes += [OLD_CODES[old_code] for old_code in old_codes]

@@ -44,7 +44,7 @@ def page(
       chartgen page -f values.yaml --format svg --output-file consul.svg
     """
     loaded, options = chart_input.read(output, require_values=True, ignore=ignore, **compiling._asdict())
-    options = options.with_candidates(target_flags, *(diff.inspect_state(old) if old is not None else ()))
+    options = options.with_candidates(target_flags, *(diff.find_state_targets(old) if old is not None else ()))
     target = options.resolve_target(loaded.sources)
     name = chart_input.chart_name or ", ".join(chart_input.inputs.files) or options.name
     new = diff.compile_values_state(name, loaded, options, target)
@@ -61,5 +61,5 @@ def page(
         else upgrade.assess_upgrade(diff.compare_states(old_state, new, target), old_state, new)
     )
     with target.use_consul():
-        output.write(html_report.render_report(new, difference, old_state))
+        output.write(html_report.render_html_report(new, difference, old_state))
     return 0

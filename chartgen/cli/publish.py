@@ -74,9 +74,9 @@ def push(
     if not archives:
         raise click.UsageError("Specify a chart and a registry:\n\n  chartgen push CHART oci://HOST/NAME")
     if len(archives) > 1:
-        push_one = partial(registry.push, remote=remote, plain_http=plain_http, key=signing_key)
+        push_one = partial(registry.push_chart, remote=remote, plain_http=plain_http, key=signing_key)
         return _push_charts({archive: partial(push_one, archive) for archive in archives}, output)
-    pushed = registry.push(archives[0], remote, plain_http=plain_http, key=signing_key)
+    pushed = registry.push_chart(archives[0], remote, plain_http=plain_http, key=signing_key)
     if output.format == "json":
         output.write_json((), pushed=_serialize_push_result(pushed))
     elif not output.quiet:
@@ -128,7 +128,7 @@ def _push_build(build: Build, key: SigningKey | None, plain_http: bool) -> PushR
     """Push the newest version of a chart in chartgen.yaml."""
     try:
         archive = registry.find_built_archive(build.output, build.name, build.version)
-        return registry.push(archive, str(build.registry), plain_http=plain_http, key=key)
+        return registry.push_chart(archive, str(build.registry), plain_http=plain_http, key=key)
     except Rejected as error:
         command = f"chartgen build --chart {build.name}{' --plain-http' if plain_http else ''}"
         hints = {"version-published": f"build the next version with `{command}`, then push again"}

@@ -85,7 +85,7 @@ def _resolve_template_names(names: Sequence[str], existing: set[str]) -> set[str
     """Normalize --show-only arguments to template file names. Raise BadParameter for an unknown template."""
     files = {name.removeprefix("./").removeprefix("templates/") for name in names}
     for file in files - existing:
-        suggestion = suggest.find_closest(file, sorted(existing))
+        suggestion = suggest.find_closest_name(file, sorted(existing))
         hint = f"; did you mean templates/{suggestion}?" if suggestion else ""
         raise click.BadParameter(f"the chart has no templates/{file}{hint}", param_hint="--show-only")
     return files

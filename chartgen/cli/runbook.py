@@ -52,7 +52,7 @@ def runbook(
     """
     names = runbooks.list_runbook_names()
     if task and task not in names:
-        suggestion = suggest.find_closest(task, names)
+        suggestion = suggest.find_closest_name(task, names)
         hint = f"did you mean {suggestion}?" if suggestion else f"choose from {', '.join(names)}"
         raise click.BadParameter(f"unknown runbook {task}; {hint}", param_hint="TASK")
     if task and chart_input.chart_name is None:
@@ -70,11 +70,11 @@ def runbook(
         options = previous[0].inherit_flags(options)
     baseline = baseline_file.add_stored_baseline(chart_input.inputs.files, options.transforms)
     target = options._replace(transforms=baseline).with_candidates(target_flags).resolve_target(loaded.sources)
-    checked = pipeline.check(loaded, options)
+    checked = pipeline.run_pipeline(loaded, options)
     if has_errors(checked.findings):
         # the release runs with these values already, so they are checked as with --lenient
         errors, options = checked.findings, options._replace(strict=False)
-        checked = pipeline.check(loaded, options)
+        checked = pipeline.run_pipeline(loaded, options)
         if has_errors(checked.findings) or any(finding.about == "other file" for finding in errors):
             raise Rejected(errors)
         output.warn(checked.findings)

@@ -14,7 +14,7 @@ class Terminated(SystemExit):
     """Raised when the process receives SIGTERM, so that unwinding the stack removes unfinished files."""
 
 
-def install_handlers() -> None:
+def install_signal_handlers() -> None:
     """Raise `Terminated` on SIGTERM, and make sure that SIGTERM and SIGINT always stop the program."""
     sys.unraisablehook = _resend_discarded_signal
     signal.signal(signal.SIGTERM, _raise_terminated)

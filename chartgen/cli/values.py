@@ -12,7 +12,7 @@ from chartgen.compiler import pipeline
 from chartgen.findings import Finding, Rejected, format_path, has_errors
 from chartgen.render import scalar
 from chartgen.render.yaml_writer import format_block_yaml
-from chartgen.secrets.redact import redact
+from chartgen.secrets.redact import redact_data
 from chartgen.values import iter_origins, tree
 from chartgen.values.inputs import ValuesArguments
 from chartgen.values.writing import is_stream
@@ -53,7 +53,7 @@ def values(
             f"These are the defaults. To use your values, run:\n\n  {format_command_line(extra_arguments=('-f', files[0]))}\n"
         )
     loaded, options = chart_input.read(output, strict=strict)
-    result = pipeline.check(loaded, options)
+    result = pipeline.run_pipeline(loaded, options)
     if has_errors(result.findings):
         raise Rejected(result.findings)
     with options.resolve_target(loaded.sources).use_consul():
@@ -62,7 +62,7 @@ def values(
     # standard output often ends up in a log, but a values file is useless without its secrets
     is_values_file = output.file is not None and not is_stream(output.file) and not is_table
     actual = result.merged.effective
-    effective = actual if show_secrets or is_values_file else redact(actual)
+    effective = actual if show_secrets or is_values_file else redact_data(actual)
     is_redacted = effective != actual
     shown = tree.diff_from_defaults(effective, defaults) if changed else effective
     if is_redacted and output.format == "json":

@@ -1,1 +1,1 @@
-"""Compile values into a chart. Start reading at `pipeline.check`, which runs every stage."""
+"""Compile values into a chart. Start reading at `pipeline.run_pipeline`, which runs every stage."""

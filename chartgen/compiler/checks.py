@@ -9,7 +9,15 @@ from chartgen.chart import Chart
 from chartgen.compiler.options import Options
 from chartgen.compiler.selection import Selector, create_selector
 from chartgen.discovery import other_files
-from chartgen.findings import MAX_FINDINGS, Finding, KeyPath, apply_mode, flatten_findings, format_path, limit_findings
+from chartgen.findings import (
+    MAX_FINDINGS,
+    Finding,
+    KeyPath,
+    apply_strictness,
+    flatten_findings,
+    format_path,
+    limit_findings,
+)
 from chartgen.kubernetes import kube_version
 from chartgen.rules import disabled_features, plain_secrets, string_coercion
 from chartgen.schema import removed, templated
@@ -64,7 +72,7 @@ class CheckResult(NamedTuple):
 
     def filter_findings(self, findings: Iterable[Finding]) -> tuple[Finding, ...]:
         """Return the findings that are not ignored, with their severities for strict or lenient mode."""
-        return apply_mode(filter(self.selection.record_and_select, findings), strict=self.strict)
+        return apply_strictness(filter(self.selection.record_and_select, findings), strict=self.strict)
 
 
 def validate_schema(merged: MergedValues, loaded: LoadedValues, options: Options) -> CheckResult:
@@ -136,18 +144,18 @@ def run_rules(checked: CheckResult) -> CheckResult:
     findings = [*checked.findings]
     if checked.is_readable:
         facts = _prepare_rule_facts(checked)
-        rule_results = rules.check(facts.values, facts, checked.expanded.sources)
+        rule_results = rules.run_all_rules(facts.values, facts, checked.expanded.sources)
         checked = checked._replace(reads=rule_results.reads, blocking_paths=rule_results.invalid_paths)
         findings = [
             *_deduplicate_findings(findings, rule_results.findings),
             *report_skipped_rules(rule_results.invalid_paths),
-            *string_coercion.check(user, sources),
+            *string_coercion.check_string_coercion(user, sources),
         ]
-        findings += disabled_features.check(
+        findings += disabled_features.check_disabled_features(
             user, effective, sources, [problem.path for problem in flatten_findings(findings)]
         )
         reported = {finding.path for finding in findings if finding.code == "token-in-extra-config"}
-        findings += limit_findings(plain_secrets.check_values(checked.expanded, reported))
+        findings += limit_findings(plain_secrets.check_values_for_secrets(checked.expanded, reported))
     return checked._replace(
         findings=checked.filter_findings(
             unexpanded_variables.summarize_unexpanded_variables(
@@ -171,7 +179,7 @@ def _prepare_rule_facts(checked: CheckResult) -> Facts:
 def check_patches(checked: CheckResult, options: Options) -> CheckResult:
     """Return the result with warnings about plaintext secrets in patch files added."""
     return checked.with_findings(
-        finding for file in _list_patches(options) for finding in plain_secrets.check_patches(file)
+        finding for file in _list_patches(options) for finding in plain_secrets.check_patches_for_secrets(file)
     )
 
 
@@ -187,7 +195,7 @@ def _list_patches(options: Options) -> list[Source]:
     return [patches.source for patches in options.transforms.patches] if options.transforms is not None else []
 
 
-def replace_values(checked: CheckResult, effective: dict[str, Any]) -> CheckResult:
+def replace_effective_values(checked: CheckResult, effective: dict[str, Any]) -> CheckResult:
     """Return a copy of the result with different effective values for the templates."""
     view = schema.create_values_view(schema.fill_removed_defaults(effective))
     return checked._replace(merged=checked.merged._replace(effective=effective), view=view, facts=Facts(view))

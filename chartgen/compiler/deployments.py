@@ -29,12 +29,12 @@ class DeploymentResult(NamedTuple):
 def check_deployment(deployment: Deployment, options: Options) -> DeploymentResult:
     """Check a deployment's merged values against its chart version, skipping the checks that read unknown values."""
     layers = _replace_conflicting_layers(deployment.layers)
-    unknown = unknown_values.collect_unknown(layers)
+    unknown = unknown_values.collect_unknown_values(layers)
     unknown_paths = frozenset(value.path for value in unknown)
     sources = [layer.source for layer in layers]
     sources += unknown_values.build_null_sources(layers, values.merge_sources(sources))
     read_findings = (*deployment.findings, *(finding for layer in layers for finding in layer.findings))
-    checked = pipeline.check(
+    checked = pipeline.run_pipeline(
         LoadedValues(tuple(sources), read_findings, unknown_paths), _add_deployment_target(options, deployment)
     )
     findings = [

@@ -32,13 +32,13 @@ def load_values(given: ValuesInput | Sequence[ValuesInput]) -> LoadedValues:
 
 def compile_sources(loaded: LoadedValues, options: Options) -> Chart:
     """Compile loaded sources into a chart. Raise `Rejected` with all findings on errors."""
-    checked = check(loaded, options)
+    checked = run_pipeline(loaded, options)
     if checked.chart is None:
         raise Rejected(checked.findings)
     return checked.chart
 
 
-def check(loaded: LoadedValues, options: Options) -> CheckResult:
+def run_pipeline(loaded: LoadedValues, options: Options) -> CheckResult:
     """Compile loaded sources and collect all findings.
 
     The result has a chart unless there are errors, or the values are for a pinned version of the official chart.

@@ -31,16 +31,16 @@ def check_remaining_values(checked: CheckResult, options: Options) -> list[Findi
         *checked.invalid_paths,
         *(problem.path for problem in flatten_findings(checked.findings) if problem.severity == "error"),
     }
-    repaired = checks.replace_values(
+    repaired = checks.replace_effective_values(
         checked, schema.reset_invalid_values(checked.merged.effective, checked.invalid_paths)
     )
-    rendered = render.render(
+    rendered = render.render_components(
         repaired.view, repaired.facts, options.only, options.parsed_kube_version, skip_failures=True
     )
-    findings = api_validation.check(
+    findings = api_validation.check_api_constraints(
         rendered.documents, checked.expanded, options.parsed_kube_version, cross_field_checks=False
     )
-    findings += images.check(rendered.documents, checked.expanded)
+    findings += images.check_image_compatibility(rendered.documents, checked.expanded)
     return [
         finding
         for finding in findings
@@ -63,9 +63,9 @@ def explain_render_failure(
             if checked.is_readable
             else schema.load_defaults()
         )
-        repaired = checks.replace_values(checked, effective)
+        repaired = checks.replace_effective_values(checked, effective)
         try:
-            render.render(repaired.view, repaired.facts, options.only, options.parsed_kube_version)
+            render.render_components(repaired.view, repaired.facts, options.only, options.parsed_kube_version)
             raised = tuple(finding for finding in raised if finding.code not in ("template-error", "wrong-type"))
         except Rejected as rejection:
             raised = rejection.diagnostics

@@ -31,7 +31,9 @@ class Draft(NamedTuple):
 
 def render_templates(checked: CheckResult, options: Options) -> Draft:
     """Render the templates into objects."""
-    return Draft(checked, render.render(checked.view, checked.facts, options.only, options.parsed_kube_version))
+    return Draft(
+        checked, render.render_components(checked.view, checked.facts, options.only, options.parsed_kube_version)
+    )
 
 
 def apply_transforms(draft: Draft) -> Draft:
@@ -58,7 +60,7 @@ def check_manifests(draft: Draft, options: Options) -> Draft:
     removed = draft.transformed.removed if draft.transformed is not None else ()
     removed_at = {removal.document.name: removal.mark.span for removal in removed if removal.mark.span}
     return draft.with_findings(
-        manifests.check(
+        manifests.check_rendered_objects(
             draft.rendered, draft.checked.expanded, options.parsed_kube_version, removed_at, schemas=options.validate
         )
     )

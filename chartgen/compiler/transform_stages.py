@@ -5,10 +5,10 @@ from typing import Any
 
 from chartgen import schema, values
 from chartgen.chart import install_time
-from chartgen.compiler.checks import CheckResult, replace_values
+from chartgen.compiler.checks import CheckResult, replace_effective_values
 from chartgen.compiler.options import Options
 from chartgen.findings import Finding, KeyPath
-from chartgen.kubernetes.image_name import parse_reference
+from chartgen.kubernetes.image_name import parse_image_reference
 from chartgen.render import RenderResult
 from chartgen.schema import names
 from chartgen.transforms import TransformResult, Transforms, images, patching
@@ -27,17 +27,17 @@ def rewrite_value_images(checked: CheckResult, transforms: Transforms | None) ->
     if transforms is None or transforms.images is None:
         return checked
     original = checked.merged
-    image_sources = images.rewrite_in_values(original.effective, transforms.images)
+    image_sources = images.rewrite_images_in_values(original.effective, transforms.images)
     effective = original.effective
     for path, image in (edit for source in image_sources for edit in source.edits):
         effective = tree.replace_value(effective, path, image)
 
     def is_pinned(path: KeyPath) -> bool:
-        parts = parse_reference(str(tree.get_value(effective, path)))
+        parts = parse_image_reference(str(tree.get_value(effective, path)))
         return parts is not None and bool(parts.digest)
 
     sources = (*original.sources, *image_sources)
-    renamed = replace_values(checked, effective)
+    renamed = replace_effective_values(checked, effective)
     return renamed._replace(
         merged=MergedValues(sources, values.merge_sources(sources), effective),
         findings=tuple(
@@ -45,7 +45,7 @@ def rewrite_value_images(checked: CheckResult, transforms: Transforms | None) ->
             for finding in checked.findings
             if finding.code != "image-without-version" or not is_pinned(finding.path)
         ),
-        original_images=images.map_original_names(original.effective, effective),
+        original_images=images.map_original_image_names(original.effective, effective),
     )
 
 
@@ -70,7 +70,7 @@ def transform_documents(
         rendered = rendered._replace(documents=patched.documents)
         removed, findings = patched.removed, patched.findings
     if transforms.images is not None:
-        renamed = images.rewrite_in_documents(
+        renamed = images.rewrite_images_in_documents(
             rendered.documents, transforms.images, checked.original_images, checked.merged.sources
         )
         rendered = rendered._replace(documents=renamed.documents)

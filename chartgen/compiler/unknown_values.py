@@ -14,7 +14,7 @@ from chartgen.values.access_tracking import paths_overlap
 from chartgen.values.source import Source
 
 
-def collect_unknown(layers: Sequence[Layer]) -> tuple[Unknown, ...]:
+def collect_unknown_values(layers: Sequence[Layer]) -> tuple[Unknown, ...]:
     """Return the unknown values that no later layer replaces."""
     return tuple(
         dict.fromkeys(

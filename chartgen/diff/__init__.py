@@ -80,7 +80,7 @@ def summarize_old_errors(old: ReleaseState, *, is_strict: bool) -> ReleaseState:
 def compile_values_state(name: str, loaded: LoadedValues, options: Options, target: Target) -> ReleaseState:
     """Compile loaded values into a state. Raise `Rejected` on errors."""
     loaded = loaded._replace(sources=(*loaded.sources, *charts.select_install_values(target, options.late)))
-    result = pipeline.check(loaded, options)
+    result = pipeline.run_pipeline(loaded, options)
     if result.chart is None:
         raise Rejected(result.findings)
     chart = result.chart
@@ -172,7 +172,7 @@ def list_state_paths(text: str) -> list[str]:
     return [part for part in _split_state_argument(text) if not _is_assignment(part)]
 
 
-def inspect_state(text: str) -> list[TargetCandidate]:
+def find_state_targets(text: str) -> list[TargetCandidate]:
     """Return the release name, namespace and Consul version found in a state's chart, manifests or baseline.
 
     An unreadable state has no candidates; `load_states` reports the error.
@@ -219,7 +219,7 @@ def load_state(
         running = resolve_target([inspect_manifests(objects)])
         return ReleaseState(name, "manifests", objects, target=target.with_consul_of(running))
     transforms = baseline_file.add_stored_baseline(inputs.files, options.transforms)
-    state = compile_values_state(name, inputs.read(), options._replace(transforms=transforms), target)
+    state = compile_values_state(name, inputs.load_inputs(), options._replace(transforms=transforms), target)
     if all(map(os.path.isfile, inputs.files)):
         pairs = (*(("-f", file) for file in inputs.files), *((f"--{kind}", text) for kind, text in inputs.flags))
         state = replace(state, input_options=tuple(redact_text(word) for pair in pairs for word in pair))

@@ -163,7 +163,7 @@ def _find_changed_values(new: Mapping[str, Any], old: Mapping[str, Any]) -> list
     paths = sorted(_create_values_view(new).find_changed_paths(_create_values_view(old)), key=str)
     if (pods.KEY,) in paths:
         paths.remove((pods.KEY,))
-        paths += pods.iter_changed_paths(new, old)
+        paths += pods.iter_changed_pod_paths(new, old)
     return paths
 
 

@@ -58,7 +58,7 @@ def load_chart_state(
         values = source.read_text(files.get(_VALUES) or b"{}", f"{path}/{_VALUES}")
         if is_compiled:
             require_supported_format(annotations.get(metadata.CHART_FORMAT), path)
-        loaded = (inputs if is_compiled else all_inputs).read()
+        loaded = (inputs if is_compiled else all_inputs).load_inputs()
         if loaded.findings:
             raise Rejected(loaded.findings)
         if not is_compiled:
@@ -147,7 +147,7 @@ def _render_compiled_chart(
     """
     helpers = [data.decode(errors="replace") for file, data in files.items() if file.endswith(".tpl")]
     name, version = str(meta.get("name")), str(meta.get("version"))
-    render = install_time.make_renderer(
+    render = install_time.make_template_renderer(
         values, helpers, target.release, target.namespace, upgrade=True, chart=name, version=version
     )
     objects: list[Mapping[str, Any]] = []
@@ -209,7 +209,9 @@ def _render_with_helm(path: str, values: Mapping[str, Any], target: Target) -> l
             "needs-helm-engine",
             f"rendering {path}{' with these values' if values else ''} requires Helm's engine, which is not installed",
             path,
-            hint=optional_deps.suggest_install("helm").with_suffix(", or use the output of `helm template` instead"),
+            hint=optional_deps.suggest_installing_extra("helm").with_suffix(
+                ", or use the output of `helm template` instead"
+            ),
         )
     options = {"name": target.release, "namespace": target.namespace, "is_upgrade": True, "is_install": False}
     try:

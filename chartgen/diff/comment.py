@@ -16,7 +16,7 @@ from chartgen.findings import Finding
 from chartgen.impact.consequences import sort_by_severity
 from chartgen.impact.effects import Impact
 from chartgen.impact.steps import Step
-from chartgen.secrets.conceal import conceal_line, has_free_form
+from chartgen.secrets.conceal import has_unpublishable_value, redact_free_form_line
 from chartgen.values.user_text import escape_markdown, format_code_block, format_code_span, replace_nonprintable
 
 # a comment on GitHub has at most 65,536 characters; this leaves room for a few lines around the text
@@ -27,17 +27,17 @@ _CODE_SPAN = re.compile(r"`([^`]+)`")
 _CAVEAT_CODES = ("no-merge-base", "no-release", "nothing-checked", "old-values-wrong")
 
 
-def format_comment(difference: UpgradeDiff, *, spelling: bool = False, findings: Sequence[Finding] = ()) -> str:
+def format_diff_comment(difference: UpgradeDiff, *, spelling: bool = False, findings: Sequence[Finding] = ()) -> str:
     """Format the differences as a table of objects, with collapsible details for each changed object.
 
     Rows and details that exceed GitHub's comment size limit are omitted, with a notice.
     """
     result, *notes = summarize_diff(difference, spelling=spelling)
     title = f"### {_escape_comment_text(difference.old)} → {_escape_comment_text(difference.new)}"
-    head = [title, "", *format_problem_lines(findings), f"**{result}**", *map(format_sentence, notes), ""]
+    head = [title, "", *format_problem_lines(findings), f"**{result}**", *map(escape_sentence, notes), ""]
     for advice in sort_by_severity(difference.advice):
         label = advice.label or CONSEQUENCE_LABELS[advice.consequence]
-        head += [f"**Consul, {format_sentence(advice.about)}: {label}.** {format_sentence(advice.reason)}", ""]
+        head += [f"**Consul, {escape_sentence(advice.about)}: {label}.** {escape_sentence(advice.reason)}", ""]
         head += [line for number, step in enumerate(advice.steps, 1) for line in _format_step(number, step)]
         head += ["", f"<sub>{advice.source}</sub>", ""]
     impacts = sort_by_severity(difference.select_visible_impacts(spelling=spelling))
@@ -62,7 +62,7 @@ def format_comment(difference: UpgradeDiff, *, spelling: bool = False, findings:
     return "\n".join([*head, *fitting]).rstrip("\n") + "\n"
 
 
-def format_failure(findings: Sequence[Finding]) -> str:
+def format_failure_comment(findings: Sequence[Finding]) -> str:
     """Format a pull request comment for a failed comparison."""
     return "\n".join(["### The impact of this change is unknown", "", *format_problem_lines(findings)])
 
@@ -77,15 +77,15 @@ def format_problem_lines(findings: Sequence[Finding]) -> list[str]:
             f"{format_code_span(str(span))}: " for span in finding.spans[:1] if not span.source.startswith("--")
         )
         sentence = finding.message + (f"; {finding.hint}" if finding.hint else "")
-        lines.append(f"- **{finding.severity}**: {location}{format_sentence(sentence)}")
+        lines.append(f"- **{finding.severity}**: {location}{escape_sentence(sentence)}")
     if len(problems) > _MAX_PROBLEMS:
         lines.append(f"- and {len(problems) - _MAX_PROBLEMS} more")
     return [*lines, ""] if lines else []
 
 
-def format_sentence(text: str) -> str:
+def escape_sentence(text: str) -> str:
     """Escape a sentence for Markdown. Code spans are kept; other markup and @mentions are disabled."""
-    pieces = _CODE_SPAN.split(truncate(text, _MAX_SENTENCE_LENGTH).replace("\n", " "))
+    pieces = _CODE_SPAN.split(truncate_with_ellipsis(text, _MAX_SENTENCE_LENGTH).replace("\n", " "))
     # a code span that touches the previous one would merge with it, and expose its content
     return "".join(
         format_code_span(piece) if index % 2 else _escape_comment_text(piece) or " "
@@ -93,12 +93,12 @@ def format_sentence(text: str) -> str:
     ).strip()
 
 
-def format_cell(text: str) -> str:
+def escape_table_cell(text: str) -> str:
     """Escape a sentence for a table cell, where even code must not contain a bare `|`."""
-    return re.sub(r"(?<!\\)\|", r"\\|", format_sentence(text))
+    return re.sub(r"(?<!\\)\|", r"\\|", escape_sentence(text))
 
 
-def truncate(text: str, length: int) -> str:
+def truncate_with_ellipsis(text: str, length: int) -> str:
     """Truncate a string to at most `length` characters, ending in an ellipsis if it was cut."""
     return text if len(text) <= length else f"{text[: length - 1]}…"
 
@@ -112,10 +112,10 @@ def _escape_comment_text(text: str) -> str:
 
 def _format_step(number: int, step: Step) -> Iterator[str]:
     """Yield a step as a list item, with its commands in a code block and its edits in a nested list."""
-    yield f"{number}. {format_sentence(step.text)}"
+    yield f"{number}. {escape_sentence(step.text)}"
     details = [
         *(format_code_block(step.commands, "sh") if step.commands else ()),
-        *(f"- {format_sentence(str(edit))}" for edit in step.edits),
+        *(f"- {escape_sentence(str(edit))}" for edit in step.edits),
     ]
     yield from (" " * len(f"{number}. ") + line for line in details)
 
@@ -125,7 +125,7 @@ def _format_impact_row(impact: Impact) -> str:
     change = impact.change
     field_causes = dict.fromkeys(cause for field in change.fields if field.changes_behavior for cause in field.causes)
     causes = _escape_comment_text(format_causes(change.causes or field_causes))
-    reason = format_cell(impact.effects[0].reason)
+    reason = escape_table_cell(impact.effects[0].reason)
     outcome = f"**{CONSEQUENCE_LABELS[impact.consequence]}**" + (f": {reason}" if reason else "")
     return f"| {change.what} | {_escape_comment_text(change.title)} | {outcome} | {causes} |"
 
@@ -148,14 +148,17 @@ def _format_impact_details(impact: Impact, spelling: bool) -> str:
     workarounds: list[str] = []
     for effect in impact.effects:
         if effect.workaround:
-            workarounds.append(f"{format_sentence(effect.reason)}. Workaround: {format_sentence(effect.workaround)}.\n")
+            workarounds.append(f"{escape_sentence(effect.reason)}. Workaround: {escape_sentence(effect.workaround)}.\n")
             workarounds += [*format_code_block(effect.commands, "sh"), ""] if effect.commands else []
     body: list[str] = []
     for field in change.fields:
         if spelling or field.changes_behavior:
             cause = format_causes(field.causes)
             body.append(f"@@ {field.display_path}{f'  # {cause}' if cause else ''} @@")
-            is_hidden = has_free_form([field.old, field.new], field.path)
-            body += [conceal_line(line, field.path) if is_hidden else line for line in diff_lines(field.old, field.new)]
+            is_hidden = has_unpublishable_value([field.old, field.new], field.path)
+            body += [
+                redact_free_form_line(line, field.path) if is_hidden else line
+                for line in diff_lines(field.old, field.new)
+            ]
     lines = format_code_block(body or ["only the formatting differs"], "diff")
     return "\n".join([title, "", *workarounds, *lines, "", "</details>", ""])

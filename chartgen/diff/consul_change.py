@@ -37,7 +37,7 @@ def find_consul_change(changes: Sequence[Change], old: ReleaseState, new: Releas
     )
 
 
-def check_chart_version(changes: Sequence[Change], old: ReleaseState, new: ReleaseState) -> Iterator[Advice]:
+def check_chart_consul_version(changes: Sequence[Change], old: ReleaseState, new: ReleaseState) -> Iterator[Advice]:
     """Report an unsafe change of the Consul version that the chart was built for.
 
     The change is unsafe if it skips a required version, or if the control plane image stays pinned to the old version.

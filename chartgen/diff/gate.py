@@ -23,14 +23,14 @@ def has_changes(difference: UpgradeDiff) -> bool:
     return any(impact.change.weight != "stored" for impact in difference.impacts)
 
 
-def is_level_reached(level: str, consequence: Consequence, *, is_changed: bool) -> bool:
+def is_fail_level_reached(level: str, consequence: Consequence, *, is_changed: bool) -> bool:
     """Return whether an upgrade with this consequence reaches the `--fail-on` level."""
     if level == "any":
-        return is_changed or is_level_reached("restarts", consequence, is_changed=False)
+        return is_changed or is_fail_level_reached("restarts", consequence, is_changed=False)
     return level != "never" and consequence in CONSEQUENCES[: LEVELS.index(level) + 1]
 
 
-def check_comparable(state: ReleaseState, paths: Sequence[str]) -> Iterator[Finding]:
+def check_state_comparable(state: ReleaseState, paths: Sequence[str]) -> Iterator[Finding]:
     """Report a state that is empty or has errors, and so may not match the running release."""
     blank = [path for path in paths if _is_blank_file(path)]
     # an empty layer is common; an empty pipe, or nothing but empty files, means that a command failed
@@ -52,7 +52,7 @@ def select_errors(findings: Sequence[Finding]) -> tuple[Finding, ...]:
     return tuple(finding for finding in findings if finding.severity == "error")
 
 
-def report_old_error(error: Finding, since: str) -> Finding:
+def convert_old_revision_error(error: Finding, since: str) -> Finding:
     """Convert an error at an old git revision to a `cannot-compare` finding.
 
     The location goes into the message, because the lines may have moved since that revision.

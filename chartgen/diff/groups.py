@@ -11,7 +11,7 @@ from chartgen.diff.difference import CONSEQUENCE_LABELS, UpgradeDiff
 from chartgen.diff.state import ReleaseState
 from chartgen.findings import Finding, KeyPath, format_path, has_errors
 from chartgen.impact.consequences import CONSEQUENCES, Consequence
-from chartgen.secrets.conceal import conceal
+from chartgen.secrets.conceal import redact_for_publishing
 from chartgen.secrets.redact import redact_change
 from chartgen.values import tree
 from chartgen.values.user_text import escape_markdown, format_code_block, format_code_cell, format_code_span
@@ -73,7 +73,7 @@ def list_changed_values(new: ReleaseState, old: ReleaseState) -> tuple[str, ...]
 
     def format_change(path: KeyPath, value: Any) -> str:
         sides = redact_change(tree.get_value(before, path), value, path)
-        return " → ".join(json.dumps(conceal(side, path), ensure_ascii=False) for side in sides)
+        return " → ".join(json.dumps(redact_for_publishing(side, path), ensure_ascii=False) for side in sides)
 
     return tuple(
         f"{format_path(path)}: {format_change(path, value)}"
@@ -102,7 +102,9 @@ def iter_table_rows(charts: Sequence[ChartChange]) -> Iterator[tuple[str, str, s
         more = f" and {len(group) - _MAX_NAMES} more" if len(group) > _MAX_NAMES else ""
         first = group[0]
         others = len(first.changed_values) - _MAX_VALUES
-        listed = ", ".join(comment.truncate(value, _MAX_VALUE_LENGTH) for value in first.changed_values[:_MAX_VALUES])
+        listed = ", ".join(
+            comment.truncate_with_ellipsis(value, _MAX_VALUE_LENGTH) for value in first.changed_values[:_MAX_VALUES]
+        )
         yield names + more, first.outcome, listed + (f" and {others} more" if others > 0 else ""), first.version
 
 
@@ -112,7 +114,7 @@ def format_groups_comment(charts: Sequence[ChartChange], findings: Sequence[Find
     The details of one chart per group follow the table, up to the comment size limit.
     """
     if not charts and has_errors(findings):
-        return comment.format_failure(findings)
+        return comment.format_failure_comment(findings)
     problems = "".join(f"{line}\n" for line in comment.format_problem_lines(findings))
     if not charts:
         revision = format_code_span(abbreviate_revision(since))
@@ -124,7 +126,7 @@ def format_groups_comment(charts: Sequence[ChartChange], findings: Sequence[Find
     for index, (names, outcome, cause, version) in enumerate(table):
         cells = (
             escape_markdown(names),
-            f"**{comment.format_cell(outcome)}**",
+            f"**{comment.escape_table_cell(outcome)}**",
             format_code_cell(cause) if cause else "",
             version,
         )

@@ -21,7 +21,7 @@ from chartgen.kubernetes.accessors import get_map
 from chartgen.kubernetes.pod_template import get_pod_spec
 from chartgen.render import scalar
 from chartgen.schema import bundled_paths, consul_versions
-from chartgen.secrets.conceal import conceal
+from chartgen.secrets.conceal import redact_for_publishing
 from chartgen.values import find_origin, tree
 from chartgen.values.user_text import replace_nonprintable
 
@@ -30,7 +30,9 @@ Row = tuple[str, ...]
 _WORKLOADS = ("DaemonSet", "Deployment", "Job", "StatefulSet")
 
 
-def render_report(new: ReleaseState, difference: UpgradeDiff | None = None, old: ReleaseState | None = None) -> str:
+def render_html_report(
+    new: ReleaseState, difference: UpgradeDiff | None = None, old: ReleaseState | None = None
+) -> str:
     """Render the HTML report for the `new` state. With `difference`, add a section about the upgrade."""
     new_topology, old_topology = (
         derive_topology(new.objects),
@@ -108,7 +110,9 @@ def _build_finding_row(finding: Finding) -> Row:
 
 def _iter_value_rows(state: ReleaseState) -> Iterator[Row]:
     """Yield a row for each value that differs from its default: its key, value and source."""
-    for path, value in tree.collect_leaves(conceal(metadata.extract_overrides(state.values or {}))).items():
+    for path, value in tree.collect_leaves(
+        redact_for_publishing(metadata.extract_overrides(state.values or {}))
+    ).items():
         origin = find_origin(path, state.sources)
         yield (
             format_path(path),
@@ -181,7 +185,7 @@ def _iter_secret_rows(objects: Objects) -> Iterator[Row]:
             commands_and_configs.append(str(data.get("data")))
         if data.get("kind") not in _WORKLOADS:
             continue
-        for path, node in tree.walk(get_pod_spec(data)):
+        for path, node in tree.walk_tree(get_pod_spec(data)):
             if path and path[-1] in ("command", "args"):
                 commands_and_configs.append(str(node))
             elif path and path[-1] in ("secret", "secretKeyRef"):

@@ -43,7 +43,9 @@ def render_probe(
     """
     view = schema.create_values_view(schema.fill_removed_defaults(effective))
     try:
-        documents = render.render(view, Facts(view), only, kube_version.parse_kube_version(version)).documents
+        documents = render.render_components(
+            view, Facts(view), only, kube_version.parse_kube_version(version)
+        ).documents
     except (Rejected, InvalidValueError):
         return None
     answer = install_time.make_install_evaluator(

@@ -13,7 +13,7 @@ from chartgen.diff.state import ReleaseState
 from chartgen.findings import format_path
 from chartgen.impact.advice_table import create_advice
 from chartgen.impact.steps import Advice
-from chartgen.secrets.redact import redact
+from chartgen.secrets.redact import redact_data
 from chartgen.values import tree
 
 
@@ -41,4 +41,4 @@ def advise_on_rejected_values(new: ReleaseState, *, is_harmful: bool) -> Advice:
 
 
 def _has_secrets(values: Mapping[str, Any]) -> bool:
-    return any(redact(value, tuple(key.split("."))) != value for key, value in values.items())
+    return any(redact_data(value, tuple(key.split("."))) != value for key, value in values.items())

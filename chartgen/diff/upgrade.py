@@ -11,7 +11,7 @@ from chartgen import bundle, schema
 from chartgen.chart import Chart
 from chartgen.diff import compare_objects, diff_build_flags
 from chartgen.diff.advice_details import complete_advice
-from chartgen.diff.consul_change import check_chart_version, find_consul_change
+from chartgen.diff.consul_change import check_chart_consul_version, find_consul_change
 from chartgen.diff.difference import UpgradeDiff
 from chartgen.diff.release_values import advise_on_rejected_values
 from chartgen.diff.state import ReleaseState
@@ -19,7 +19,7 @@ from chartgen.impact.effects import advise_on_upgrade, choose_bump, predict_impa
 from chartgen.impact.object_diff import Change
 from chartgen.impact.steps import Advice, Step, parse_step
 from chartgen.render import context, environment
-from chartgen.rules.image_versions import is_enterprise
+from chartgen.rules.image_versions import is_enterprise_image
 from chartgen.schema import consul_versions
 from chartgen.schema.facts import Facts
 from chartgen.target import Target
@@ -35,7 +35,7 @@ def assess_upgrade(changes: Sequence[Change], old: ReleaseState, new: ReleaseSta
     """Return the impacts, advice and chart version bump for an upgrade from `old` to `new`."""
     consul_change = find_consul_change(changes, old, new)
     consul_advice = complete_advice(
-        (*check_chart_version(changes, old, new), *advise_on_upgrade(changes)), old, new, consul_change
+        (*check_chart_consul_version(changes, old, new), *advise_on_upgrade(changes)), old, new, consul_change
     )
     all_advice = (*consul_advice, *_advise_on_versions(old, new))
     version_bump = "major" if consul_change else choose_bump(changes)
@@ -80,7 +80,7 @@ def _select_upgrade_notes(
     with consul_versions.use_consul_version(version):
         view = schema.create_values_view(schema.fill_removed_defaults(values))
         image = tree.get_value(values, ("server", "image")) or tree.get_value(values, ("global", "image"))
-        variables = {**context.build_context(view, Facts(view)), "enterprise": is_enterprise(str(image))}
+        variables = {**context.build_template_context(view, Facts(view)), "enterprise": is_enterprise_image(str(image))}
         return [
             row
             for row in rows

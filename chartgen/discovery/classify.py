@@ -295,7 +295,9 @@ def _classify_keys(data: Mapping[str, Any], path: KeyPath) -> Iterator[tuple[Key
         elif nodes.find_node(key_path) is None and removed.find_removal(key_path) is None:
             # a very short key is similar to too many names
             similar_key = (
-                suggest.find_closest(key, [*nodes.get_keywords(path).get("properties", ())]) if len(key) > 2 else ""
+                suggest.find_closest_name(key, [*nodes.get_keywords(path).get("properties", ())])
+                if len(key) > 2
+                else ""
             )
             # a key from another section or Consul version is weak evidence
             kind = (

@@ -30,7 +30,7 @@ class Document:
         self._reader = YamlReader(YamlText(text, name))
         self.data: Any = None
         try:
-            self.data, self.is_valid, findings = self._reader.read(), True, self._reader.findings
+            self.data, self.is_valid, findings = self._reader.parse_document(), True, self._reader.findings
         except Rejected as rejected:
             self.is_valid, findings = False, list(rejected.diagnostics)
         self.findings: Sequence[Finding] = redact_findings([*map(self.text.locate_finding, findings)], [text])
@@ -71,7 +71,7 @@ class Document:
     def _infer_unknown_paths(self, number: int, line: str) -> Iterator[Unknown]:
         """Yield the values that an unknown line may set: the enclosing map or list, and an empty key above it."""
         segment = self.text.find_unknown(line)
-        strings = (value for _, value in tree.walk(self.data) if isinstance(value, str))
+        strings = (value for _, value in tree.walk_tree(self.data) if isinstance(value, str))
         if segment is None or any(line.strip()[1:] in string for string in strings):
             # the line is part of a block scalar
             return

@@ -27,7 +27,7 @@ class ChartUse(NamedTuple):
     # the outermost chart's entry in `dependencies`
     span: Span | None = None
 
-    def complete(self, deployment: Deployment) -> Deployment:
+    def fill_deployment(self, deployment: Deployment) -> Deployment:
         """Return the deployment with this instance's values, version and files."""
         key = ".".join(self.prefix)
         return replace(
@@ -48,13 +48,13 @@ class _Dependency(NamedTuple):
     directory: str | None
 
 
-def may_contain_consul(repository: Repository, directory: str, parents: tuple[str, ...] = ()) -> bool:
+def can_contain_consul(repository: Repository, directory: str, parents: tuple[str, ...] = ()) -> bool:
     """Return whether a chart is HashiCorp's or depends on a chart named `consul`, without reading any values."""
     identity = charts.identify_local_chart(repository, directory)
     if identity is None or identity.kind == "compiled" or directory in parents:
         return False
     return identity.kind == "official" or any(
-        may_contain_consul(repository, dependency.directory, (*parents, directory))
+        can_contain_consul(repository, dependency.directory, (*parents, directory))
         if dependency.directory
         else _identify_dependency(dependency.entry).kind != "other"
         for dependency in _iter_dependencies(repository, directory)
@@ -66,7 +66,7 @@ def find_chart_uses(
 ) -> Iterator[ChartUse]:
     """Yield each enabled instance of HashiCorp's chart in a release of a local chart with the values `layers`."""
     identity = charts.identify_local_chart(repository, directory)
-    if identity is None or not may_contain_consul(repository, directory, parents):
+    if identity is None or not can_contain_consul(repository, directory, parents):
         return
     metadata, defaults = (repository.normalize(f"{directory}/{name}") for name in ("Chart.yaml", "values.yaml"))
     if repository.is_file(defaults):

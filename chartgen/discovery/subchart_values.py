@@ -56,7 +56,7 @@ def remove_custom_keys(layers: Iterable[Layer], paths: Iterable[KeyPath], versio
 
 def _find_custom_key(path: KeyPath, version: str | None) -> KeyPath | None:
     """Return the shortest prefix of `path` that is not a key of the chart, or None."""
-    recorded = chart_versions.find_version(version or "")
+    recorded = chart_versions.find_recorded_version(version or "")
     for start in reversed([*tree.iter_ancestors(path)]):
         if recorded and chart_versions.list_versions_with_key(start):
             is_known = chart_versions.has_key(start, recorded)
@@ -70,7 +70,7 @@ def _find_custom_key(path: KeyPath, version: str | None) -> KeyPath | None:
 
 def select_edited_values(layer: Layer, version: str | None) -> Layer:
     """Return the values.yaml of a vendored chart without the defaults of its version."""
-    recorded = chart_versions.find_version((version or "").partition("-")[0])
+    recorded = chart_versions.find_recorded_version((version or "").partition("-")[0])
     if recorded is None:
         return layer
     edited: dict[str, object] = {}

@@ -6,7 +6,7 @@ from pathlib import PurePosixPath
 
 from chartgen.discovery.deployment import Deployment, Discovery
 from chartgen.discovery.layers import read_file_layer
-from chartgen.discovery.local_charts import find_chart_uses, may_contain_consul
+from chartgen.discovery.local_charts import can_contain_consul, find_chart_uses
 from chartgen.discovery.repository import Repository, get_directory
 from chartgen.discovery.yaml_nodes import read_node
 
@@ -17,7 +17,7 @@ _ENVIRONMENT_FILE = r"(?!values\.yaml$)(?:[^/]*values[^/]*|(?:values|envs?|envir
 def read_deployments(repository: Repository) -> Discovery:
     """Return a deployment for each instance of HashiCorp's chart in a local chart, and for each environment."""
     names = [name for name in repository.find_files("Chart.yaml") if PurePosixPath(name).name == "Chart.yaml"]
-    metadata_files = [name for name in names if may_contain_consul(repository, get_directory(name))]
+    metadata_files = [name for name in names if can_contain_consul(repository, get_directory(name))]
     # a subchart is deployed only through its parent
     roots = [name for name in metadata_files if not _is_subchart(name, metadata_files)]
     return Discovery(tuple(deployment for name in roots for deployment in _read_chart(repository, name)))
@@ -39,13 +39,13 @@ def _read_chart(repository: Repository, metadata_file: str) -> Iterator[Deployme
             if use.span and not layer.source.data.keys().isdisjoint((use.prefix[0], "global", "tags")):
                 is_deployed = True
                 label = f"Chart/{name.text} with {file.removeprefix(f'{directory}/')}"
-                yield use.complete(Deployment("umbrella", label, use.span))
+                yield use.fill_deployment(Deployment("umbrella", label, use.span))
     # with environments, values.yaml alone may be incomplete
     for use in () if is_deployed else find_chart_uses(repository, directory, []):
         if use.span:
-            yield use.complete(Deployment("umbrella", f"Chart/{name.text}", use.span))
+            yield use.fill_deployment(Deployment("umbrella", f"Chart/{name.text}", use.span))
         elif any(layer.source.data or layer.findings for layer in use.layers):
-            yield use.complete(Deployment("vendored", f"Chart/{name.text}", name.span))
+            yield use.fill_deployment(Deployment("vendored", f"Chart/{name.text}", name.span))
 
 
 def _find_environment_files(repository: Repository, directory: str) -> list[str]:

@@ -18,7 +18,7 @@ from chartgen.findings.kinds import OLD_CODES, get_severity
 from chartgen.render.yaml_writer import format_block_yaml
 from chartgen.report.terminal import make_painter
 from chartgen.schema import describe, nodes, removed, suggest
-from chartgen.secrets.redact import redact
+from chartgen.secrets.redact import redact_data
 from chartgen.validation import install_time, unknown_keys
 from chartgen.values import tree
 from chartgen.values.user_text import replace_nonprintable
@@ -159,7 +159,7 @@ def explain_as_data(query: str, checked: CheckResult, field: str = "") -> dict[s
             {"object": name, "file": file} for name, file in list_affected_objects(subject, checked)[0]
         ]
     if not is_list and not subject.keys:
-        value = redact(tree.get_value(checked.merged.effective, subject.path), subject.path)
+        value = redact_data(tree.get_value(checked.merged.effective, subject.path), subject.path)
         result |= {"value": value, "setBy": values.describe_origin(subject.path, checked.merged.sources)}
     return result
 
@@ -245,7 +245,7 @@ def iter_schema_rows(key_schema: KeySchema) -> Iterator[tuple[str, str]]:
 
 def list_effective_values(key_schema: KeySchema, checked: CheckResult) -> list[tuple[KeyPath, Any, str]]:
     """Return (path, value, origin) for the effective value, or for each non-default value in a section."""
-    merged, path = checked.merged._replace(effective=redact(checked.merged.effective)), key_schema.path
+    merged, path = checked.merged._replace(effective=redact_data(checked.merged.effective)), key_schema.path
     value = tree.get_value(merged.effective, path)
     if isinstance(value, list):
         # `origins` has a row for each item
@@ -313,7 +313,7 @@ def _report_unknown_query(query: str) -> Finding:
     """Return the finding for an unknown key or finding code, with suggestions."""
     if "-" in query and "." not in query:
         codes = [*rules.index_finding_kinds()]
-        closest = suggest.find_closest(query, codes)
+        closest = suggest.find_closest_name(query, codes)
         hint = f"did you mean {closest}?" if closest else "`chartgen rules` lists all codes"
         return Finding("unknown-key", f"unknown finding code {query}", found=query, hint=hint)
     if "." not in query and (matches := nodes.find_paths_named(query)):

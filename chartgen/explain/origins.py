@@ -14,7 +14,7 @@ from chartgen.explain import affected_objects
 from chartgen.findings import Finding, KeyPath, Rejected, format_path
 from chartgen.manifests import origin
 from chartgen.render.document import Document, resolve_placeholders
-from chartgen.secrets.redact import redact
+from chartgen.secrets.redact import redact_data
 from chartgen.values import tree
 from chartgen.values.access_tracking import paths_overlap
 from chartgen.values.placeholders import Expression
@@ -52,7 +52,7 @@ def trace_object(query: str, field: str, checked: CheckResult) -> ObjectTrace:
     removed = {removal.document: removal.mark for removal in chart.done.removed} if chart.done is not None else {}
     document = _find_document(query, (*chart.documents, *removed), effective)
     marks = (removed[document],) if document in removed else document.changed_fields
-    redacted = redact(resolve_placeholders(document.data, _format_expression))
+    redacted = redact_data(resolve_placeholders(document.data, _format_expression))
     altered = tuple((mark.path, tree.get_value(redacted, mark.path), mark.changed_by) for mark in marks)
     name, file = _format_object_name(document, effective), f"templates/{document.template}"
     if not field:
@@ -185,7 +185,7 @@ def _trace_value(path: KeyPath, checked: CheckResult) -> tuple[KeyPath, Any, str
     if set_by == "default" and value != tree.get_value(schema.load_defaults(), path):
         for span in values.find_key_spans(path, sources, exact=True):
             set_by = f"{span.source}:{span.line}"
-    return path, redact(value, path), set_by
+    return path, redact_data(value, path), set_by
 
 
 def _abbreviate_value(value: Any) -> str:

@@ -19,7 +19,7 @@ __all__ = [
     "Severity",
     "Span",
     "Weight",
-    "apply_mode",
+    "apply_strictness",
     "flatten_findings",
     "format_path",
     "has_errors",
@@ -108,11 +108,13 @@ class Finding:
         return self.kind.about
 
 
-def apply_mode(findings: Iterable[Finding], *, strict: bool) -> tuple[Finding, ...]:
+def apply_strictness(findings: Iterable[Finding], *, strict: bool) -> tuple[Finding, ...]:
     """Return the findings with their severities for strict or lenient mode."""
     if strict:
         return tuple(findings)
-    return tuple(replace(finding, lenient=True, parts=apply_mode(finding.parts, strict=False)) for finding in findings)
+    return tuple(
+        replace(finding, lenient=True, parts=apply_strictness(finding.parts, strict=False)) for finding in findings
+    )
 
 
 def flatten_findings(findings: Iterable[Finding]) -> Iterator[Finding]:

@@ -76,7 +76,7 @@ def call_chart_function(name: str, arguments: Sequence[Any], at: int) -> Any:
         case "contains", [str(part), str(text)]:
             return part in text
         case "replace", [str(old), str(new), str(text)]:
-            return functions.replace(old, new, text)
+            return functions.replace_substring(old, new, text)
         case "trimAll", [str(characters), str(text)]:
             return text.strip(characters)
         case "regexMatch", [str(pattern), str(text)] if pattern in _KNOWN_PATTERNS:

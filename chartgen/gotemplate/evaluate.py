@@ -78,13 +78,13 @@ def expand_template(template: go.ParsedTemplate, data: HelmContext) -> Expansion
     """
     if template.defined:
         raise NotEvaluableError("a template that defines templates")
-    root = make_root(data)
+    root = make_root_context(data)
     evaluator = Evaluator(data.named_templates, root)
     evaluator.evaluate_nodes(template.nodes, root)
     return Expansion(tuple(piece for piece in evaluator.pieces if piece.text), tuple(evaluator.missing))
 
 
-def make_root(data: HelmContext) -> PartialMap:
+def make_root_context(data: HelmContext) -> PartialMap:
     """Return the map that Helm passes to a template as `.` and `$`."""
     return PartialMap(Values=data.values, Release=PartialMap(data.release), Chart=PartialMap(data.chart))
 

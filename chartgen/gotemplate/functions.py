@@ -48,8 +48,8 @@ def _require_value(message: str, value: Any) -> Any:
     return value
 
 
-def replace(old: str, new: str, text: str) -> str:
-    """Implement Helm's `replace`. Raise `NotEvaluableError` if the result may be too long."""
+def replace_substring(old: str, new: str, text: str) -> str:
+    """Implement Helm's `replace_substring`. Raise `NotEvaluableError` if the result may be too long."""
     if len(text) * (1 + len(new)) > _MAX_STRING_LENGTH:
         raise NotEvaluableError("the result is too long")
     return text.replace(old, new)
@@ -165,7 +165,7 @@ _STRING_FUNCTIONS: Mapping[str, Callable[..., Any]] = {
     "hasPrefix": lambda start, text: text.startswith(start),
     "hasSuffix": lambda end, text: text.endswith(end),
     "lower": lambda text: text.lower(),
-    "replace": replace,
+    "replace": replace_substring,
     "trim": lambda text: text.strip(" \t\n\v\f\r"),
     "trimPrefix": lambda start, text: text.removeprefix(start),
     "trimSuffix": lambda end, text: text.removesuffix(end),

@@ -15,7 +15,7 @@ from typing import Any
 from chartgen.gotemplate import chart_functions
 from chartgen.gotemplate import nodes as go
 from chartgen.gotemplate.errors import GoTemplateSyntaxError, HelmExecutionError, NotEvaluableError
-from chartgen.gotemplate.evaluate import Evaluator, HelmContext, OutputFragment, make_root
+from chartgen.gotemplate.evaluate import Evaluator, HelmContext, OutputFragment, make_root_context
 from chartgen.gotemplate.parser import parse_template
 from chartgen.gotemplate.values import convert_to_go, has_incomplete_keys
 
@@ -30,7 +30,7 @@ def render_chart_template(text: str, data: HelmContext, helpers: tuple[str, ...]
 
     `helpers` are the contents of the chart's `.tpl` files.
     """
-    root = make_root(data)
+    root = make_root_context(data)
     try:
         return _ChartInterpreter(data.named_templates, root, defined=_parse_helpers(helpers)).render_text(text, root)
     except (NotEvaluableError, HelmExecutionError, GoTemplateSyntaxError):

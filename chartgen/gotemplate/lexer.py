@@ -44,7 +44,7 @@ class Token(NamedTuple):
     after_space: bool = False
 
 
-def tokenize(text: str) -> Iterator[Token]:
+def tokenize_template(text: str) -> Iterator[Token]:
     """Yield the tokens of a template. Raise `GoTemplateSyntaxError` for an invalid token or an unclosed construct."""
     position, trims_after = 0, False
     while (start := text.find("{{", position)) >= 0:

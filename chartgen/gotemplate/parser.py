@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from chartgen.gotemplate import nodes as go
 from chartgen.gotemplate.errors import GoTemplateSyntaxError
 from chartgen.gotemplate.functions import FUNCTION_NAMES
-from chartgen.gotemplate.lexer import Token, tokenize
+from chartgen.gotemplate.lexer import Token, tokenize_template
 from chartgen.gotemplate.literals import parse_char_literal, parse_number_literal, parse_string_literal
 
 # no chart needs more levels, and Python's stack is limited
@@ -18,7 +18,7 @@ _CONSTANTS = {"true": True, "false": False, "nil": None}
 
 def parse_template(text: str, *, allow_unknown_functions: bool = False) -> go.ParsedTemplate:
     """Parse a template into a syntax tree. Raise `GoTemplateSyntaxError` if Go would reject it."""
-    parser = _TemplateParser(list(tokenize(text)), allow_unknown_functions)
+    parser = _TemplateParser(list(tokenize_template(text)), allow_unknown_functions)
     nodes, keyword, at = parser.parse_nodes()
     if keyword:
         raise GoTemplateSyntaxError(f"unexpected {keyword} without a matching if, range, with, block or define", at)
@@ -43,7 +43,7 @@ class _TemplateParser:
     def next_token(self) -> Token:
         return self.tokens[self.position]
 
-    def consume(self) -> Token:
+    def consume_token(self) -> Token:
         self.position += 1
         return self.tokens[self.position - 1]
 
@@ -52,7 +52,7 @@ class _TemplateParser:
     def parse_nodes(self) -> tuple[tuple[go.Node, ...], str, int]:
         """Parse nodes up to an `end` or `else`; return them, the keyword ("" at the end of input) and its offset."""
         nodes: list[go.Node] = []
-        while (token := self.consume()).kind:
+        while (token := self.consume_token()).kind:
             if token.kind == "text":
                 nodes.append(go.TextNode(token.at, token.text))
                 continue
@@ -89,11 +89,11 @@ class _TemplateParser:
 
     def parse_keyword(self) -> str:
         """Consume and return a keyword such as `if`, or return "" if the next token is not a keyword."""
-        return self.consume().text if self.next_token.kind == "word" and self.next_token.text in _KEYWORDS else ""
+        return self.consume_token().text if self.next_token.kind == "word" and self.next_token.text in _KEYWORDS else ""
 
     def expect_end(self, keyword: str) -> None:
         """Consume the end of an action. Raise `GoTemplateSyntaxError` if anything else follows the keyword."""
-        token = self.consume()
+        token = self.consume_token()
         if token.kind != "end":
             raise GoTemplateSyntaxError(f"{token.text} cannot follow {keyword}", token.at)
 
@@ -111,7 +111,7 @@ class _TemplateParser:
                 return go.JumpNode(at)
             case "define" if self.depth:
                 raise GoTemplateSyntaxError("define is not allowed in another block", at)
-        token = self.consume()
+        token = self.consume_token()
         if token.kind not in ("string", "raw"):
             raise GoTemplateSyntaxError(f"{keyword} requires a quoted name", token.at)
         name = parse_string_literal(token.text, token.at)
@@ -170,7 +170,7 @@ class _TemplateParser:
         start = self.position
         names: list[str] = []
         while self.next_token.kind == "variable":
-            name, following = self.consume().text, self.consume()
+            name, following = self.consume_token().text, self.consume_token()
             if following.kind in ("assign", "declare"):
                 names.append(name)
                 self.variables += names if following.kind == "declare" else ()
@@ -199,11 +199,11 @@ class _TemplateParser:
 
     def parse_operand(self) -> go.Operand:
         """Parse a term and any field chain after it, such as `$x.a.b`."""
-        token = self.consume()
+        token = self.consume_token()
         operand = self.parse_term(token)
         names: list[str] = []
         while self.next_token.kind == "field" and not self.next_token.after_space:
-            names.append(self.consume().text[1:])
+            names.append(self.consume_token().text[1:])
         if not names:
             return operand
         if isinstance(operand, (go.LiteralNode, go.DotNode)):

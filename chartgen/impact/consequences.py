@@ -38,10 +38,10 @@ class Effect:
 
 def create_effect(name: str, change: Change, path: KeyPath = (), **variables: object) -> Effect:
     """Create the named effect from `schema/_effects.yaml`, substituting `variables` into its messages."""
-    return create_effect_from_row(bundle.load_table("effects")["effects"][name], change, path, **variables)
+    return create_effect_from_entry(bundle.load_table("effects")["effects"][name], change, path, **variables)
 
 
-def create_effect_from_row(row: Mapping[str, Any], change: Change, path: KeyPath = (), **variables: object) -> Effect:
+def create_effect_from_entry(row: Mapping[str, Any], change: Change, path: KeyPath = (), **variables: object) -> Effect:
     """Create an effect from an entry of `schema/_effects.yaml`, substituting `variables` into its messages."""
     variables = {
         "kind": change.kind,

@@ -9,7 +9,7 @@ from dataclasses import replace
 
 from chartgen import bundle
 from chartgen.impact.advice_table import create_advice
-from chartgen.impact.migrations import check_acls, check_gossip, check_tls
+from chartgen.impact.migrations import check_acl_change, check_gossip_change, check_tls_change
 from chartgen.impact.object_diff import Change, get_identity
 from chartgen.impact.option_changes import check_option_changes
 from chartgen.impact.servers import NAMESPACE_FLAGS, Objects, Servers, read_namespace_flags, read_servers
@@ -22,7 +22,7 @@ from chartgen.kubernetes.formats import parse_quantity
 _MIN_FAULT_TOLERANT_SERVERS = 3
 
 
-def advise_on_changes(changes: Sequence[Change]) -> tuple[Advice, ...]:
+def advise_on_consul_changes(changes: Sequence[Change]) -> tuple[Advice, ...]:
     """Return advice on how the changes affect Consul, unsorted."""
     if all(change.weight == "stored" for change in changes):
         return ()
@@ -173,7 +173,7 @@ _SERVER_CHECKS: Sequence[Callable[[Servers, Servers], Iterator[Advice]]] = (
     _check_server_scaling,
     _check_bootstrap_expect,
     _check_domain,
-    check_gossip,
-    check_tls,
-    check_acls,
+    check_gossip_change,
+    check_tls_change,
+    check_acl_change,
 )

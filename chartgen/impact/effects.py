@@ -21,7 +21,7 @@ from chartgen.impact.consequences import (
 )
 from chartgen.impact.normalize import list_child_maps
 from chartgen.impact.object_diff import Change
-from chartgen.impact.safe_changes import list_unverified_parts
+from chartgen.impact.safe_changes import list_unverified_changes
 from chartgen.impact.steps import Advice
 from chartgen.impact.workloads import (
     CONFIG_REFERENCE_FIELDS,
@@ -68,14 +68,17 @@ def predict_impacts(changes: Sequence[Change]) -> tuple[Impact, ...]:
 def advise_on_upgrade(changes: Sequence[Change]) -> tuple[Advice, ...]:
     """Return advice on how the changes affect Consul, and on any changes that are not known to be safe."""
     if not changes or _is_first_installation(changes):
-        return consul.advise_on_changes(changes)
+        return consul.advise_on_consul_changes(changes)
     applied = [change for change in changes if _is_applied_by_helm(change)]
-    advice = (*consul.advise_on_changes(changes), *unverified.advise_on_losses(applied))
+    advice = (*consul.advise_on_consul_changes(changes), *unverified.advise_on_storage_and_load_balancers(applied))
     # a procedure such as enabling TLS changes many fields, and already requires an operator
     if any(item.consequence != "nothing" and not item.is_rollback_only for item in advice):
         return advice
     accepted = [impact.change for impact in predict_impacts(changes) if impact.consequence not in HARMFUL_CONSEQUENCES]
-    return (*advice, *unverified.advise_on_unverified([change for change in accepted if _is_applied_by_helm(change)]))
+    return (
+        *advice,
+        *unverified.advise_on_unverified_changes([change for change in accepted if _is_applied_by_helm(change)]),
+    )
 
 
 def _is_applied_by_helm(change: Change) -> bool:
@@ -136,7 +139,7 @@ def _predict_effects(change: Change, changes: Sequence[Change], index: WorkloadI
     """Yield the effects of `change`, unsorted. `changes` holds all changes of the upgrade."""
     if change.what == "added":
         may_interfere = (
-            _is_applied_by_helm(change) and list_unverified_parts(change) and not _is_first_installation(changes)
+            _is_applied_by_helm(change) and list_unverified_changes(change) and not _is_first_installation(changes)
         )
         yield Effect("reloads" if may_interfere else "nothing", "will be created")
         yield from _check_rollback_data_loss(change, changes)

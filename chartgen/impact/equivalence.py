@@ -141,7 +141,7 @@ def _normalize_command(field: str, words: list[Any]) -> Any:
         text = str(word)
         is_script = "\n" in text.strip() or (index > 0 and _SHELL_COMMAND_FLAG.fullmatch(str(words[index - 1])))
         is_plain = is_plain and not is_script
-        parts.append(shell_equivalence.parse_script(text) if is_script else text)
+        parts.append(shell_equivalence.parse_shell_script(text) if is_script else text)
     if is_plain and field == "command":
         return shell_equivalence.sort_flags(parts)
     return tuple(parts)
@@ -154,7 +154,7 @@ def _has_same_data(name: str, old: str, new: str) -> bool:
     if name.startswith("vault.hashicorp.com/") and "{{" in old:
         return _TEMPLATE_ACTION.sub(_collapse_whitespace, old) == _TEMPLATE_ACTION.sub(_collapse_whitespace, new)
     if name.endswith(".sh"):
-        return shell_equivalence.parse_script(old) == shell_equivalence.parse_script(new)
+        return shell_equivalence.parse_shell_script(old) == shell_equivalence.parse_shell_script(new)
     is_json = old.lstrip()[:1] in ("{", "[")
     if not is_json and not name.endswith((".yaml", ".yml")):
         return False

@@ -9,7 +9,7 @@ from typing import Any
 
 from chartgen import bundle
 from chartgen.findings import KeyPath
-from chartgen.impact.consequences import Effect, create_effect, create_effect_from_row
+from chartgen.impact.consequences import Effect, create_effect, create_effect_from_entry
 from chartgen.impact.normalize import FIELD_GROUPS, list_child_maps, normalize_object
 from chartgen.impact.object_diff import Change, FieldChange
 from chartgen.kubernetes.accessors import as_map, get_map
@@ -46,7 +46,7 @@ def _iter_rejected_updates(change: Change) -> Iterator[Effect]:
     for row in bundle.load_table("effects")["immutable"]:
         for field in row["fields"] if change.kind in row["kinds"] else ():
             for changed in _select_changed_fields(change, *field.split(".")):
-                yield create_effect_from_row(row, change, changed.path, field=field.removeprefix("spec."))
+                yield create_effect_from_entry(row, change, changed.path, field=field.removeprefix("spec."))
     if change.kind in _CHECKS_BY_KIND:
         yield from _CHECKS_BY_KIND[change.kind](change)
 

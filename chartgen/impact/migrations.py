@@ -10,14 +10,14 @@ from typing import Any
 
 from chartgen import bundle
 from chartgen.impact.advice_table import can_use_runbook, create_advice, create_steps
-from chartgen.impact.servers import Agents, Servers
+from chartgen.impact.servers import AgentGroup, Servers
 from chartgen.impact.steps import Advice, Step, ValueEdit
 from chartgen.kubernetes.accessors import get_map
 from chartgen.values import tree
 
 
 @dataclass(frozen=True, slots=True)
-class Encryption:
+class EncryptionMode:
     """An agent's encryption mode: whether it decrypts, encrypts, and rejects unencrypted messages."""
 
     decrypts: bool
@@ -28,11 +28,11 @@ class Encryption:
     def level(self) -> int:
         return self.decrypts + self.encrypts + self.rejects_plain
 
-    def can_read(self, sender: "Encryption") -> bool:
+    def can_read(self, sender: "EncryptionMode") -> bool:
         return self.decrypts if sender.encrypts else not self.rejects_plain
 
 
-def check_gossip(old: Servers, new: Servers) -> Iterator[Advice]:
+def check_gossip_change(old: Servers, new: Servers) -> Iterator[Advice]:
     """Report a change of the gossip encryption level or key."""
     yield from _check_encryption("gossip-encryption", old, new, _read_gossip_encryption)
     old_key, new_key = (side.agents[0].gossip_key for side in (old, new))
@@ -40,41 +40,41 @@ def check_gossip(old: Servers, new: Servers) -> Iterator[Advice]:
         yield create_advice("gossip-key", old)
 
 
-def check_tls(old: Servers, new: Servers) -> Iterator[Advice]:
+def check_tls_change(old: Servers, new: Servers) -> Iterator[Advice]:
     """Report a change of the TLS level or of the CA."""
     yield from _check_encryption("tls", old, new, _read_tls_encryption)
     if old.ca_source and new.ca_source and old.ca_source != new.ca_source:
         yield create_advice("certificate-authority", old)
 
 
-def check_acls(old: Servers, new: Servers) -> Iterator[Advice]:
+def check_acl_change(old: Servers, new: Servers) -> Iterator[Advice]:
     """Report a change of the ACL level, and a default intention policy that changes to deny."""
     first, last = _read_acl_level(old), _read_acl_level(new)
     if first != last:
-        yield _Migration("acls", old, new).advise(first, last, is_safe=abs(first - last) == 1)
+        yield _Migration("acls", old, new).create_migration_advice(first, last, is_safe=abs(first - last) == 1)
     # the step to level 2 has the same warning
     if "mesh" in old.features and _has_default_deny(new) and not _has_default_deny(old) and not first < last == 2:
         yield create_advice("intentions-deny", old)
 
 
-def _read_gossip_encryption(agents: Agents, _: Servers) -> Encryption:
+def _read_gossip_encryption(agents: AgentGroup, _: Servers) -> EncryptionMode:
     """Return the agents' gossip encryption mode, from their key and their `encrypt_verify_*` options."""
     has_key = bool(agents.gossip_key)
     encrypts, rejects_plain = (
         has_key and agents.configuration.get(f"encrypt_verify_{direction}") is not False
         for direction in ("outgoing", "incoming")
     )
-    return Encryption(has_key, encrypts, rejects_plain)
+    return EncryptionMode(has_key, encrypts, rejects_plain)
 
 
-def _read_tls_encryption(agents: Agents, servers: Servers) -> Encryption:
+def _read_tls_encryption(agents: AgentGroup, servers: Servers) -> EncryptionMode:
     """Return the agents' TLS mode for RPC, from their CA and their `verify_*` options."""
     has_ca = bool(agents.rpc_tls.get("ca_file") or get_map(agents.configuration, "auto_encrypt"))
     encrypts = has_ca and bool(agents.rpc_tls.get("verify_outgoing"))
     # only servers accept RPC connections, so a client agent that uses TLS is as strict as they are
     incoming = servers.agents[0].rpc_tls
     is_strict = has_ca and bool(incoming.get("verify_incoming") or incoming.get("verify_incoming_rpc"))
-    return Encryption(has_ca, encrypts, is_strict and (encrypts or agents.role == "server"))
+    return EncryptionMode(has_ca, encrypts, is_strict and (encrypts or agents.role == "server"))
 
 
 def _read_acl_level(servers: Servers) -> int:
@@ -92,7 +92,7 @@ def _has_default_deny(servers: Servers) -> bool:
 
 
 def _check_encryption(
-    name: str, old: Servers, new: Servers, read: Callable[[Agents, Servers], Encryption]
+    name: str, old: Servers, new: Servers, read: Callable[[AgentGroup, Servers], EncryptionMode]
 ) -> Iterator[Advice]:
     """Report a changed encryption level, or new agents that cannot communicate. `read` returns an agent's mode."""
     before, after = ([read(agents, side) for agents in side.agents] for side in (old, new))
@@ -100,14 +100,16 @@ def _check_encryption(
         return
     migration = _Migration(name, old, new)
     if not new.is_only_agent and not _can_communicate(after, after):
-        yield create_advice("agents-disagree", feature=migration.row["about"])
+        yield create_advice("agents-disagree", feature=migration.definition["about"])
         return
     first, last = max(product(before, after), key=lambda pair: abs(pair[0].level - pair[1].level))
     if first.level != last.level:
-        yield migration.advise(first.level, last.level, is_safe=old.is_only_agent or _can_communicate(before, after))
+        yield migration.create_migration_advice(
+            first.level, last.level, is_safe=old.is_only_agent or _can_communicate(before, after)
+        )
 
 
-def _can_communicate(group: list[Encryption], other_group: list[Encryption]) -> bool:
+def _can_communicate(group: list[EncryptionMode], other_group: list[EncryptionMode]) -> bool:
     """Return whether every agent in `group` can exchange messages with every agent in `other_group`."""
     return all(agent.can_read(peer) and peer.can_read(agent) for agent, peer in product(group, other_group))
 
@@ -116,14 +118,16 @@ class _Migration:
     """A planner for moving gossip encryption, TLS or ACLs from the running level to the requested level."""
 
     def __init__(self, name: str, old: Servers, new: Servers) -> None:
-        self.row: Mapping[str, Any] = bundle.load_table("consul_changes")["migrations"][name]
+        self.definition: Mapping[str, Any] = bundle.load_table("consul_changes")["migrations"][name]
         self.old, self.new = old, new
         # the extraConfig of each kind of agent, as the steps so far leave it
-        self.configs = {agents.role: agents.extra_config for agents in old.agents if agents.role in self.row["agents"]}
+        self.configs = {
+            agents.role: agents.extra_config for agents in old.agents if agents.role in self.definition["agents"]
+        }
 
-    def advise(self, first: int, last: int, *, is_safe: bool) -> Advice:
+    def create_migration_advice(self, first: int, last: int, *, is_safe: bool) -> Advice:
         """Return advice for moving between two levels: in one upgrade if `is_safe`, and otherwise in stages."""
-        row, direction = self.row, 1 if last > first else -1
+        row, direction = self.definition, 1 if last > first else -1
         levels = range(first, last + direction, direction)
         if is_safe:
             transitions = self._list_transitions(first, last)
@@ -141,21 +145,21 @@ class _Migration:
 
     def _list_transitions(self, start: int, end: int) -> list[Mapping[str, Any]]:
         """Return the one-level transitions that lead from level `start` to level `end`, in order."""
-        return list(self.row["up"][start:end] if start < end else reversed(self.row["down"][end:start]))
+        return list(self.definition["up"][start:end] if start < end else reversed(self.definition["down"][end:start]))
 
     def _create_runbook_steps(self, first: int, last: int) -> tuple[Step, ...]:
         """Return a step that refers to a runbook, or an empty tuple if no runbook covers this migration."""
-        runbook = self.row.get("runbook")
-        if runbook is None or (first, last) != (0, len(self.row["up"])):
+        runbook = self.definition.get("runbook")
+        if runbook is None or (first, last) != (0, len(self.definition["up"])):
             return ()
         # a runbook neither removes nor adds options that users keep in extraConfig
-        options = (*self.row["enabling_options"], *self.row["options"])
+        options = (*self.definition["enabling_options"], *self.definition["options"])
         configs = (agents.extra_config for agents in (*self.old.agents, *self.new.agents))
         if any(_get_option(config, option) is not None for config in configs for option in options):
             return ()
         if not can_use_runbook(runbook["runbook"], self.old.features | self.new.features):
             return ()
-        return create_steps([{**runbook, "copy": self.row["enabling_values"]}], self.old)
+        return create_steps([{**runbook, "copy": self.definition["enabling_values"]}], self.old)
 
     def _create_upgrade_steps(self, start: int, end: int, *, is_last: bool) -> tuple[Step, ...]:
         """Return the steps for one upgrade: its preparation, the upgrade itself and its follow-up."""
@@ -173,19 +177,19 @@ class _Migration:
 
     def _iter_enabling_edits(self) -> Iterator[ValueEdit]:
         """Yield edits that copy the keys for enabling or disabling the feature from the new values."""
-        yield from (ValueEdit("copy", key) for key in self.row["enabling_values"])
-        for (role, config), option in product(self.configs.items(), self.row["enabling_options"]):
+        yield from (ValueEdit("copy", key) for key in self.definition["enabling_values"])
+        for (role, config), option in product(self.configs.items(), self.definition["enabling_options"]):
             if _get_option(config, option) != _get_option(self._get_new_config(role), option):
                 yield ValueEdit("copy", f"{role}.extraConfig.{option}")
 
     def _iter_level_edits(self, level: int, *, is_last: bool) -> Iterator[ValueEdit]:
         """Yield the edits that configure a level. The edits for the last level use the new values."""
-        intermediate = self.row["intermediate"]
+        intermediate = self.definition["intermediate"]
         if not is_last:
             yield from (ValueEdit("set", key, value) for key, value in intermediate[level - 1]["values"].items())
         else:
             yield from (ValueEdit("copy", key) for key in intermediate[0]["values"])
-        for role, option in product(self.configs, self.row["options"]):
+        for role, option in product(self.configs, self.definition["options"]):
             if is_last:
                 value = _get_option(self._get_new_config(role), option)
             else:

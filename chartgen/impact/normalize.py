@@ -22,7 +22,9 @@ def normalize_object(data: Mapping[str, Any]) -> dict[str, Any]:
     kind = str(data.get("kind"))
     version = str(data.get("apiVersion"))
     # OpenShift's own kinds treat empty lists as Kubernetes kinds do
-    is_built_in = merge_keys.is_built_in(version) or version.startswith(("extensions/", "security.openshift.io/"))
+    is_built_in = merge_keys.is_built_in_api_version(version) or version.startswith(
+        ("extensions/", "security.openshift.io/")
+    )
     # empty nodes are significant in the schema of a CRD
     copy = _prune_empty_fields(data, drop_empty=is_built_in and kind != "CustomResourceDefinition")
     if kind in FIELD_GROUPS["cluster_wide"] and isinstance(copy.get("metadata"), dict):

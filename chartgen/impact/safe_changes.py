@@ -23,7 +23,7 @@ _FLAG = re.compile(r"""(?:^|(?:\s|\\\n)+)--?(?P<flag>[a-z](?:[^\s"'\\;&|`]|"[^"`
 _PATCH_RELEASE = re.compile(r"(?<=\w)(:v?\d+\.\d+)\.\d+(?![.\d])([\w.-]*)(?:@sha256:\w+)?")
 
 
-def list_unverified_parts(change: Change) -> list[str]:
+def list_unverified_changes(change: Change) -> list[str]:
     """Return the objects and fields in a change that are not known to be safe, such as `Service/ui spec.type`."""
     if change.what != "changed":
         component = str(get_map(get_map(change.new, "metadata"), "labels").get("component"))

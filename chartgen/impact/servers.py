@@ -27,7 +27,7 @@ NAMESPACE_FLAGS = (
 )  # fmt: skip
 
 
-class Agents(NamedTuple):
+class AgentGroup(NamedTuple):
     """The configuration of the servers or the client agents. `extra_config` holds only `<role>.extraConfig`."""
 
     role: str
@@ -58,7 +58,7 @@ class Servers(NamedTuple):
     storage: str
     storage_class: str
     pvc_prefix: str
-    agents: tuple[Agents, ...]
+    agents: tuple[AgentGroup, ...]
     features: frozenset[str]
     placeholders: Placeholders = Placeholders()
 
@@ -105,7 +105,7 @@ def read_servers(objects: Objects) -> Servers | None:
     )
 
 
-def _detect_features(statefulset: Mapping[str, Any], agents: Sequence[Agents], objects: Objects) -> frozenset[str]:
+def _detect_features(statefulset: Mapping[str, Any], agents: Sequence[AgentGroup], objects: Objects) -> frozenset[str]:
     """Return the features of an installation that affect upgrade steps, such as "acls", "mesh" and "vault"."""
     pod, configuration = get_pod_spec(statefulset), agents[0].configuration
     annotations = as_map(tree.get_value(statefulset, ("spec", "template", "metadata", "annotations")))
@@ -155,7 +155,7 @@ def find_main_container(pod: Mapping[str, Any]) -> Mapping[str, Any]:
     )
 
 
-def _read_agents(role: str, workload: Mapping[str, Any], objects: Objects) -> Agents:
+def _read_agents(role: str, workload: Mapping[str, Any], objects: Objects) -> AgentGroup:
     """Read the configuration of a workload's agents: files in ConfigMaps, overridden by command-line options."""
     pod = get_pod_spec(workload)
     agent = find_main_container(pod)
@@ -171,7 +171,7 @@ def _read_agents(role: str, workload: Mapping[str, Any], objects: Objects) -> Ag
         )
     variable = next((entry for entry in list_child_maps(agent, "env") if entry.get("name") == "GOSSIP_KEY"), None)
     key = configuration.get("encrypt") or (json.dumps(variable, sort_keys=True) if variable else "")
-    return Agents(role, configuration, extra_config, str(key or find_vault_secret(workload, "gossip.txt")))
+    return AgentGroup(role, configuration, extra_config, str(key or find_vault_secret(workload, "gossip.txt")))
 
 
 def iter_config_files(pod: Mapping[str, Any], objects: Objects) -> Iterator[tuple[str, Mapping[str, Any]]]:

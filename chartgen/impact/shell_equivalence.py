@@ -23,7 +23,7 @@ _NUMBER = re.compile(r"[0-9]+|\$\(\([^()]*\)\)")
 _ECHO = re.compile(r"echo (?:\\[^$`]|[^\\$`<>])*(?:>& 2)?", re.DOTALL)
 
 
-def parse_script(text: str) -> tuple[Command, ...] | str:
+def parse_shell_script(text: str) -> tuple[Command, ...] | str:
     """Parse a script into commands, dropping what `echo` prints. Return the string itself if it cannot be parsed.
 
     `echo "Starting"; exec consul agent -server -bind="$IP"  # a comment` becomes

@@ -9,7 +9,7 @@ from typing import Any
 from chartgen.impact.advice_table import create_advice
 from chartgen.impact.normalize import list_child_maps, normalize_object
 from chartgen.impact.object_diff import Change
-from chartgen.impact.safe_changes import list_unverified_parts
+from chartgen.impact.safe_changes import list_unverified_changes
 from chartgen.impact.servers import find_main_container, find_workload
 from chartgen.impact.steps import Advice
 from chartgen.kubernetes.accessors import as_map, get_map
@@ -24,7 +24,7 @@ _CONSUL_DIRS = ("/consul/data", "/consul/config")
 _DATA_WORD = re.compile(r"""/consul/data[^\s"'\\]*|-data-dir[= ]?[^\s\\]*|-dev\b|data_dir|CONSUL_DATA_DIR""")
 
 
-def advise_on_losses(changes: Sequence[Change]) -> Iterator[Advice]:
+def advise_on_storage_and_load_balancers(changes: Sequence[Change]) -> Iterator[Advice]:
     """Report changes to the servers' storage and identity, and load balancers that are deleted."""
     for change in changes:
         if change.what == "changed" and find_workload([as_map(change.old)], "StatefulSet", "server"):
@@ -36,9 +36,9 @@ def advise_on_losses(changes: Sequence[Change]) -> Iterator[Advice]:
         yield create_advice("load-balancer-deleted", parts=_join_truncated(released))
 
 
-def advise_on_unverified(changes: Sequence[Change]) -> Iterator[Advice]:
+def advise_on_unverified_changes(changes: Sequence[Change]) -> Iterator[Advice]:
     """Report the objects and fields that are not known to be safe to change."""
-    if parts := [part for change in changes for part in list_unverified_parts(change)]:
+    if parts := [part for change in changes for part in list_unverified_changes(change)]:
         yield create_advice("unverified", parts=_join_truncated(parts))
 
 

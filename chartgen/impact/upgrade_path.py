@@ -9,7 +9,7 @@ from chartgen.impact.advice_table import create_advice
 from chartgen.impact.servers import Servers
 from chartgen.impact.steps import Advice, Step
 from chartgen.kubernetes import image_name
-from chartgen.rules.image_versions import is_enterprise
+from chartgen.rules.image_versions import is_enterprise_image
 from chartgen.schema import consul_versions
 
 Version = tuple[int, ...]
@@ -27,8 +27,8 @@ _LTS_VERSIONS = ((1, 15), (1, 18))
 def check_version_change(old: Servers, new: Servers) -> Iterator[Advice]:
     """Report a downgrade, a switch to the community edition, a skipped version, or a required license change."""
     first, last = _parse_image_version(old.image), _parse_image_version(new.image)
-    enterprise = is_enterprise(new.image)
-    if is_enterprise(old.image) and not enterprise and image_name.get_short_name(new.image) == "consul":
+    enterprise = is_enterprise_image(new.image)
+    if is_enterprise_image(old.image) and not enterprise and image_name.get_short_name(new.image) == "consul":
         yield create_advice("community-edition", old)
     if not first or not last:
         return

@@ -297,6 +297,6 @@ def find_referenced_names(node: Any, kind: str) -> set[str]:
     """Return the names of all ConfigMaps or all Secrets, depending on `kind`, referenced under `node`."""
     return {
         str(reference.get("name") or reference.get("secretName"))
-        for path, reference in tree.walk(node)
+        for path, reference in tree.walk_tree(node)
         if path and path[-1] in CONFIG_REFERENCE_FIELDS[kind] and isinstance(reference, Mapping)
     }

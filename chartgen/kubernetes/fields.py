@@ -15,8 +15,8 @@ from chartgen.kubernetes import types
 from chartgen.kubernetes.cross_field import ObjectFinding
 from chartgen.kubernetes.formats import FormatCheck, has_placeholder
 from chartgen.kubernetes.kube_version import OLDEST_MAINTAINED
-from chartgen.kubernetes.merge_keys import BUILT_IN_GROUPS, is_built_in
-from chartgen.kubernetes.types import CHOICES, NUMBERS, TypeConstraints
+from chartgen.kubernetes.merge_keys import BUILT_IN_GROUPS, is_built_in_api_version
+from chartgen.kubernetes.types import CHOICES, NUMBER_RANGES, TypeConstraints
 from chartgen.schema import suggest
 from chartgen.values.placeholders import decode_placeholders, is_entries_placeholder
 
@@ -49,7 +49,7 @@ def validate_object(data: Mapping[str, Any], version: Version | None = None) -> 
     group, _, number = api_version.rpartition("/")
     # `rbac.v1.Role` for rbac.authorization.k8s.io/v1
     type_name = f"{group.partition('.')[0] or 'core'}.{number}.{data.get('kind')}"
-    if is_built_in(api_version) and type_name in bundle.load_table("kubernetes_fields"):
+    if is_built_in_api_version(api_version) and type_name in bundle.load_table("kubernetes_fields"):
         return _check_typed_value(data, type_name, (), version or OLDEST_MAINTAINED)
     return _check_typed_value(data.get("metadata"), "meta.v1.ObjectMeta", ("metadata",), version or OLDEST_MAINTAINED)
 
@@ -104,7 +104,7 @@ def _check_struct_fields(
                 yield from _check_typed_value(value, fields[key], (*path, key), version)
             yield from _check_field_constraints(key, value, constraints, (*path, key), version)
         elif not has_placeholder(key):
-            suggestion = suggest.find_closest(str(key), [*fields])
+            suggestion = suggest.find_closest_name(str(key), [*fields])
             if path:
                 yield ObjectFinding((*path, key), f"unknown field {key}", suggestion, code="no-such-field")
             else:
@@ -130,7 +130,7 @@ def _check_field_constraints(
             yield from _check_format(name, key_format, (*path, name))
             yield from _check_format(text, value_format, (*path, name))
     elif isinstance(value, int) and not isinstance(value, bool):
-        minimum, maximum = constraints.numbers.get(key) or NUMBERS.get(key) or (value, value)
+        minimum, maximum = constraints.numbers.get(key) or NUMBER_RANGES.get(key) or (value, value)
         if not minimum <= value <= maximum:
             expected = f"{minimum} or more" if maximum >= 2**31 - 1 else f"{minimum} to {maximum}"
             yield ObjectFinding(path, f"{key} is out of range: {value}", expected)

@@ -76,7 +76,7 @@ def match_reference_at(text: str, start: int) -> str:
     return match[0] if match is not None else ""
 
 
-def parse_reference(image: str) -> ImageReference | None:
+def parse_image_reference(image: str) -> ImageReference | None:
     """Parse an image reference; return None if it is invalid."""
     match = _REFERENCE.fullmatch(image) if len(image) <= _MAX_LENGTH else None
     if match is None:

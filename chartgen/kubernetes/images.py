@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any, NamedTuple
 
 from chartgen.findings import KeyPath, format_path
-from chartgen.kubernetes.image_name import match_reference_at, parse_reference
+from chartgen.kubernetes.image_name import match_reference_at, parse_image_reference
 from chartgen.values import tree
 from chartgen.values.placeholders import PLACEHOLDER_END, PLACEHOLDER_START
 
@@ -88,7 +88,9 @@ def _iter_images(data: Any, path: KeyPath) -> Iterator[ImageOccurrence]:
             if not isinstance(item, str):
                 yield from _iter_images(item, (*path, index))
             # a flag and its value may be two items
-            elif isinstance(previous, str) and re.fullmatch(_FLAG, previous) and parse_reference(item) is not None:
+            elif (
+                isinstance(previous, str) and re.fullmatch(_FLAG, previous) and parse_image_reference(item) is not None
+            ):
                 yield _make_occurrence(item, (*path, index), f"flag {previous}")
             else:
                 yield from _iter_embedded_images(item, (*path, index))
@@ -125,14 +127,14 @@ def _iter_entry_images(
 def _is_image_variable(entries: Mapping[str, Any]) -> bool:
     """Return whether a map is an EnvVar that holds an image, such as `{name: ENVOY_IMAGE, value: envoy:1.30}`."""
     is_named = re.fullmatch(r"(?:[A-Z0-9_]+_)?IMAGE", str(entries.get("name"))) is not None
-    return is_named and parse_reference(str(entries["value"])) is not None
+    return is_named and parse_image_reference(str(entries["value"])) is not None
 
 
 def _is_likely_image(key: str, text: str) -> bool:
     """Return whether the string under `key` looks like an image reference."""
     bare = text.replace(PLACEHOLDER_START, "").replace(PLACEHOLDER_END, "")
     # a single word is an image only under the key `image`
-    return parse_reference(bare) is not None and (key == "image" or re.search(r"[/:]", text) is not None)
+    return parse_image_reference(bare) is not None and (key == "image" or re.search(r"[/:]", text) is not None)
 
 
 def _make_occurrence(text: str, path: KeyPath, location: str) -> ImageOccurrence:

@@ -4,11 +4,11 @@ import re
 
 from chartgen.findings import Finding, Rejected
 
-OLDEST = (1, 22)
+OLDEST_SUPPORTED = (1, 22)
 # the oldest maintained minor version (kubernetes.io/releases); by default, objects target it and later versions
 OLDEST_MAINTAINED = (1, 35)
 # the newest known version; a chart built for it is assumed to work on later versions
-NEWEST = (1, 38)
+NEWEST_KNOWN = (1, 38)
 # the newest version with strict schemas and a tested API server
 NEWEST_TESTED = (1, 37)
 
@@ -30,14 +30,14 @@ def parse_kube_version(text: str | None) -> tuple[int, int] | None:
 def check_kube_version(text: str | None) -> list[Finding]:
     """Return a finding if the Kubernetes version is too old for the objects or newer than any known version."""
     version = parse_kube_version(text)
-    if version is None or OLDEST <= version <= NEWEST:
+    if version is None or OLDEST_SUPPORTED <= version <= NEWEST_KNOWN:
         return []
-    if version < OLDEST:
+    if version < OLDEST_SUPPORTED:
         message = "this Kubernetes version lacks APIs that the chart requires"
         return [Finding("kubernetes-too-old", message, found=text or "")]
-    newest, message = "{}.{}".format(*NEWEST), "unknown Kubernetes version"
+    newest, message = "{}.{}".format(*NEWEST_KNOWN), "unknown Kubernetes version"
     found, expected = text or "", f"1.22 to {newest}"
-    if version[0] > NEWEST[0]:
+    if version[0] > NEWEST_KNOWN[0]:
         return [Finding("kubernetes-unknown", message, found=found, expected=expected, hint="")]
     hint = f"building for Kubernetes {newest} instead"
     return [Finding("kubernetes-unknown", message, "unwise", found=found, expected=expected, hint=hint)]

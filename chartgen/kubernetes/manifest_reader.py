@@ -57,7 +57,7 @@ def _parse_document(name: str, text: str, line_offset: int, max_values: int) -> 
     """Parse one YAML document; return its data and its number of values."""
     reader = YamlReader(YamlText(text, name), max_nodes=max_values, ignored_codes=_ACCEPTED_BY_HELM)
     try:
-        data = reader.read()
+        data = reader.parse_document()
         if has_errors(reader.findings):
             raise Rejected(reader.findings)
     except Rejected as rejected:

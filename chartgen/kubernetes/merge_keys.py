@@ -18,7 +18,7 @@ _MERGED_SCALAR_LISTS = (("metadata", "finalizers"),)
 BUILT_IN_GROUPS: Sequence[str] = bundle.load_table("kubernetes_types")["groups"]
 
 
-def is_built_in(api_version: str) -> bool:
+def is_built_in_api_version(api_version: str) -> bool:
     """Return whether an API version is built in. The API server does not merge lists in custom resources."""
     return (api_version.rpartition("/")[0] if "/" in api_version else "") in BUILT_IN_GROUPS
 

@@ -14,7 +14,7 @@ from chartgen.kubernetes.formats import FormatCheck
 
 _TABLE = bundle.load_table("kubernetes_types")
 # ranges and enums that apply to a field name in every type
-NUMBERS: Mapping[str, Sequence[int]] = _TABLE["numbers"]
+NUMBER_RANGES: Mapping[str, Sequence[int]] = _TABLE["numbers"]
 CHOICES: Mapping[str, Sequence[str]] = _TABLE["choices"]
 
 

@@ -72,7 +72,7 @@ def _make_fix_actions(analysis: DocumentAnalysis, finding: Finding) -> Iterator[
 def _iter_fix_edits(analysis: DocumentAnalysis, finding: Finding) -> Iterator[tuple[Fix, str, str]]:
     """Yield each fix of a finding, the text with that fix, and its risk."""
     if analysis.deployments is not None:
-        for candidate, text, risk in DocumentFixer(analysis.deployments, analysis.options).list_edits(finding):
+        for candidate, text, risk in DocumentFixer(analysis.deployments, analysis.options).iter_fix_edits(finding):
             yield candidate, _restore_line_endings_and_bom(analysis.text, text), risk
         return
     for candidate in fix.list_fixes([finding]):
@@ -91,7 +91,7 @@ def _find_edit_risk(analysis: DocumentAnalysis, new_text: str) -> str:
     if analysis.release is None:
         return ""
     try:
-        return fix.find_risk(analysis.parsed.text, new_text, [analysis.release])
+        return fix.find_edit_risk(analysis.parsed.text, new_text, [analysis.release])
     except Rejected:
         return "the effect of the change cannot be determined because the file cannot be parsed"
 

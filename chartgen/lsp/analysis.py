@@ -239,7 +239,10 @@ def _analyze_deployments(
             findings = (finding for finding in analysis.findings if finding.about in ("key", "text", "whole text"))
             return replace(analysis, findings=tuple(replace(finding, fix=None, parts=()) for finding in findings))
     return replace(
-        analysis, findings=tuple(deployments.check(options, context.name)), deployments=deployments, options=options
+        analysis,
+        findings=tuple(deployments.iter_findings(options, context.name)),
+        deployments=deployments,
+        options=options,
     )
 
 
@@ -256,7 +259,7 @@ def _analyze_values(
         parsed, before.values if before is not None else None
     )
     loaded = _combine_layers(other_layers, document_values, parsed, restored)
-    checked = pipeline.check(loaded, options)
+    checked = pipeline.run_pipeline(loaded, options)
     findings = tuple(_filter_visible_findings(checked, restored))
     return DocumentAnalysis(
         context,

@@ -17,10 +17,10 @@ class DocumentFixer:
         self._name, self._snapshot = document.name, document.snapshot
         self._fixer = DeploymentFixer([document.name], options, shared_text.find_read_only_files(document.snapshot))
 
-    def list_edits(self, finding: Finding) -> Iterator[tuple[Fix, str, str]]:
+    def iter_fix_edits(self, finding: Finding) -> Iterator[tuple[Fix, str, str]]:
         """Yield (fix, new text, risk or "") for each of a finding's fixes that can be applied automatically."""
         pending = list_fixes([finding])
-        for index, other, fix in self._fixer.list_fixable(self._snapshot) if pending else ():
+        for index, other, fix in self._fixer.iter_fixable_findings(self._snapshot) if pending else ():
             lines = {span.line for part in (finding, *finding.parts) for span in part.spans}
             if fix not in pending or not any(span.source == self._name and span.line in lines for span in other.spans):
                 continue

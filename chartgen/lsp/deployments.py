@@ -40,7 +40,7 @@ class DocumentDeployments(NamedTuple):
                     return sources[:index], sources[index + 1 :]
         return None
 
-    def check(self, options: Options, local_name: str) -> Iterator[Finding]:
+    def iter_findings(self, options: Options, local_name: str) -> Iterator[Finding]:
         """Yield the findings of the deployments. In their spans, the document is named `local_name`."""
         for finding in merge_findings([check_deployment(deployment, options) for deployment in self.deployments]):
             yield self.rename_spans(finding, local_name)
@@ -59,7 +59,9 @@ class DeploymentIndex:
         self._repositories: dict[Path, Snapshot] = {}
         self._narrowed: dict[Path, Snapshot] = {}
 
-    def find(self, file: Path, roots: Sequence[Path], texts: Mapping[Path, str]) -> DocumentDeployments | None:
+    def find_deployments(
+        self, file: Path, roots: Sequence[Path], texts: Mapping[Path, str]
+    ) -> DocumentDeployments | None:
         """Return the deployments that read a file, or None if the file is unrelated to any Helm release.
 
         `texts` holds the unsaved text of the open documents.
@@ -83,7 +85,7 @@ class DeploymentIndex:
         discovery = snapshot.discovery._replace(shared_files=on_disk.discovery.shared_files)
         return DocumentDeployments(name, snapshot._replace(discovery=discovery), name in discovery.foreign_files)
 
-    def refresh(self, files: Sequence[Path]) -> None:
+    def refresh_snapshots(self, files: Sequence[Path]) -> None:
         """Update or invalidate the cached repository snapshots after files were changed, created or deleted."""
         for root, snapshot in [*self._repositories.items()]:
             current = Repository(root)

@@ -77,7 +77,7 @@ def _make_diagnostic(analysis: DocumentAnalysis, finding: Finding, local_span: S
 
 def format_message(finding: Finding) -> str:
     """Format a finding's message and details, without source lines."""
-    details = [row for row in report.list_details(finding) if row[0] != "found"]
+    details = [row for row in report.list_finding_details(finding) if row[0] != "found"]
     rows = [f"{label}: {text}" for label, text in (*details, *report.list_part_hints(finding))]
     return "\n".join([finding.message, *rows])
 

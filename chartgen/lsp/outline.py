@@ -9,7 +9,7 @@ from lsprotocol import types as lsp
 from chartgen.findings import Rejected
 from chartgen.lsp.analysis import DocumentAnalysis
 from chartgen.rewrite import yaml_edits
-from chartgen.secrets.redact import describe_length
+from chartgen.secrets.redact import format_redacted_length
 from chartgen.secrets.search import Secret, find_secrets
 
 _SYMBOL_KINDS = {"mapping": lsp.SymbolKind.Object, "sequence": lsp.SymbolKind.Array, "scalar": lsp.SymbolKind.Property}
@@ -84,7 +84,7 @@ def _format_item_label(value: Any, index: int, secrets: Sequence[Secret]) -> str
 def _preview_scalar(scalar: Any, secrets: Sequence[Secret]) -> str:
     """Return the beginning of a scalar, or only its length if it contains a secret."""
     if any(secret.start < scalar.end_mark.index and scalar.start_mark.index < secret.end for secret in secrets):
-        return describe_length(len(scalar.value))
+        return format_redacted_length(len(scalar.value))
     return str(scalar.value)[:60].split("\n")[0]
 
 

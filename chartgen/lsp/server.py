@@ -55,27 +55,27 @@ class ValuesLanguageServer(LanguageServer):
     def get_analysis(self, uri: str) -> DocumentAnalysis | None:
         """Return a document's up-to-date analysis, or None if it is not open or its first analysis failed."""
         if uri in self._pending_checks:
-            self.check(uri)
+            self.check_document(uri)
         return self.documents.get(uri)
 
-    def check_later(self, uri: str) -> None:
+    def schedule_check(self, uri: str) -> None:
         """Schedule a debounced check of a document."""
         self._cancel_pending_check(uri)
         loop = asyncio.get_running_loop()
-        self._pending_checks[uri] = loop.call_later(_DEBOUNCE_SECONDS, self.check, uri)
+        self._pending_checks[uri] = loop.call_later(_DEBOUNCE_SECONDS, self.check_document, uri)
 
     def _cancel_pending_check(self, uri: str) -> None:
         if timer := self._pending_checks.pop(uri, None):
             timer.cancel()
 
-    def check(self, uri: str) -> None:
+    def check_document(self, uri: str) -> None:
         """Check a document and publish its diagnostics. If the check crashes, the previous diagnostics remain."""
         self._cancel_pending_check(uri)
         if uri not in self.documents:
             return
         document = self.workspace.get_text_document(uri)
         try:
-            self.documents[uri] = analysis = self.analyze(uri, document.source)
+            self.documents[uri] = analysis = self.analyze_text(uri, document.source)
             with consul_versions.use_consul_version(analysis.consul):
                 published = diagnostics.list_diagnostics(analysis)
         except Exception:
@@ -84,19 +84,21 @@ class ValuesLanguageServer(LanguageServer):
             return
         self.text_document_publish_diagnostics(lsp.PublishDiagnosticsParams(uri, published, document.version))
 
-    def analyze(self, uri: str, source: str) -> DocumentAnalysis:
+    def analyze_text(self, uri: str, source: str) -> DocumentAnalysis:
         """Analyze `source` as the text of the document at `uri`."""
         file, roots = Path(uris.to_fs_path(uri) or "untitled.yaml"), self.list_roots()
         text = DocumentText(source, self.workspace.position_codec, uri)
         open_texts = {Path(document.path): document.source for document in self.workspace.text_documents.values()}
-        deployments = self.deployments.find(file, roots, {**open_texts, file: source}) if file.is_absolute() else None
+        deployments = (
+            self.deployments.find_deployments(file, roots, {**open_texts, file: source}) if file.is_absolute() else None
+        )
         context = find_project_context(file, roots)
         return analyze_document(text, context, self.settings, self.documents.get(uri), deployments)
 
     def refresh_files(self, changed_uris: Iterable[str]) -> None:
         """Check all open documents again after files have changed on disk."""
-        self.deployments.refresh([Path(path) for uri in changed_uris if (path := uris.to_fs_path(uri))])
-        self.check_all()
+        self.deployments.refresh_snapshots([Path(path) for uri in changed_uris if (path := uris.to_fs_path(uri))])
+        self.schedule_all_checks()
 
     async def request_settings(self) -> None:
         """Request the client's settings if it supports `workspace/configuration`, and recheck on a change."""
@@ -110,12 +112,12 @@ class ValuesLanguageServer(LanguageServer):
             and (settings := parse_client_settings(response[0])) != self.settings
         ):
             self.settings = settings
-            self.check_all()
+            self.schedule_all_checks()
 
-    def check_all(self) -> None:
+    def schedule_all_checks(self) -> None:
         """Schedule a check of all open documents after a file or setting has changed."""
         for uri in self.documents:
-            self.check_later(uri)
+            self.schedule_check(uri)
 
 
 server = ValuesLanguageServer()
@@ -153,13 +155,13 @@ async def initialized(_: lsp.InitializedParams) -> None:
 @server.feature(lsp.TEXT_DOCUMENT_DID_OPEN)
 def did_open(params: lsp.DidOpenTextDocumentParams) -> None:
     server.documents[params.text_document.uri] = None
-    server.check(params.text_document.uri)
+    server.check_document(params.text_document.uri)
 
 
 @server.feature(lsp.TEXT_DOCUMENT_DID_CHANGE)
 def did_change(params: lsp.DidChangeTextDocumentParams) -> None:
     if params.text_document.uri in server.documents:
-        server.check_later(params.text_document.uri)
+        server.schedule_check(params.text_document.uri)
 
 
 @server.feature(lsp.TEXT_DOCUMENT_DID_CLOSE)
@@ -174,7 +176,7 @@ async def did_change_configuration(params: lsp.DidChangeConfigurationParams) -> 
         server.settings = parse_client_settings(params.settings)
     else:
         await server.request_settings()
-    server.check_all()
+    server.schedule_all_checks()
 
 
 @server.feature(lsp.WORKSPACE_DID_CHANGE_WATCHED_FILES)
@@ -221,7 +223,7 @@ def code_action(analysis: DocumentAnalysis, params: lsp.CodeActionParams) -> lis
         return []
     uri = params.text_document.uri
     only = [str(getattr(kind, "value", kind)) for kind in params.context.only or ()]
-    return actions.list_code_actions(analysis, params.range, only, lambda text: server.analyze(uri, text))
+    return actions.list_code_actions(analysis, params.range, only, lambda text: server.analyze_text(uri, text))
 
 
 @server.feature(lsp.TEXT_DOCUMENT_DEFINITION)

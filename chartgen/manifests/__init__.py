@@ -16,7 +16,7 @@ from chartgen.render import RenderResult
 from chartgen.values import MergedValues
 
 
-def check(
+def check_rendered_objects(
     rendered: RenderResult,
     merged: MergedValues,
     version: tuple[int, int] | None,
@@ -32,15 +32,15 @@ def check(
     """
     if api_validation.has_malformed_object(rendered.documents, version):
         # the other checks rely on the types of fields
-        return api_validation.check(rendered.documents, merged, version)
+        return api_validation.check_api_constraints(rendered.documents, merged, version)
     broken = api_validation.find_invalid_extra_manifests(rendered.documents, version)
     readable = [document for document in rendered.documents if document not in broken]
-    findings = references.check(rendered.documents, merged, rendered.secrets, broken, removed)
-    findings += network_policies.check(readable)
-    findings += api_validation.check(rendered.documents, merged, version)
-    findings += images.check(readable, merged)
-    findings += pod_security.check(readable, merged)
-    findings += openshift.check(rendered.documents, merged, version)
+    findings = references.check_object_references(rendered.documents, merged, rendered.secrets, broken, removed)
+    findings += network_policies.check_network_policies(readable)
+    findings += api_validation.check_api_constraints(rendered.documents, merged, version)
+    findings += images.check_image_compatibility(readable, merged)
+    findings += pod_security.check_pod_security(readable, merged)
+    findings += openshift.check_openshift_crds(rendered.documents, merged, version)
     if schemas:
-        findings += strict_schemas.check(rendered.documents, version, merged)
+        findings += strict_schemas.check_strict_schemas(rendered.documents, version, merged)
     return findings

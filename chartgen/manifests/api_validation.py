@@ -12,7 +12,7 @@ from chartgen.kubernetes.accessors import as_map, iter_list_items
 from chartgen.kubernetes.cross_field import ObjectFinding
 from chartgen.kubernetes.kube_version import OLDEST_MAINTAINED
 from chartgen.manifests import origin
-from chartgen.manifests.reference_extraction import format_placeholders
+from chartgen.manifests.reference_extraction import mask_placeholders
 from chartgen.render.document import Document
 from chartgen.values import MergedValues, tree
 from chartgen.values.placeholders import PLACEHOLDER, PLACEHOLDER_START, decode_placeholders
@@ -24,7 +24,7 @@ _MIN_PREFIX_LENGTH = len("r-consul")
 _GATEWAYS = ("ingressGateways", "terminatingGateways")
 
 
-def check(
+def check_api_constraints(
     documents: Sequence[Document],
     merged: MergedValues,
     version: tuple[int, int] | None,
@@ -51,7 +51,7 @@ def check(
             ):
                 # _check_object_names reports strings that are too long
                 continue
-            value_path, spans = origin.find_origin(document, field_finding.path, value, merged)
+            value_path, spans = origin.find_field_origin(document, field_finding.path, value, merged)
             if not value_path and not spans and isinstance(value, str) and len(value) > cross_field.MAX_DATA_BYTES // 2:
                 value_path = longest[0]
                 spans = values.find_value_spans(value_path, merged.sources)
@@ -60,7 +60,7 @@ def check(
                 similar = [path for path in removed if str(path[-1]).startswith(str(field_finding.path[-1]))]
                 value_path = (similar or removed)[0]
                 spans = values.find_value_spans(value_path, merged.sources)
-            name = format_placeholders(f"{document.kind} {document.name}")
+            name = mask_placeholders(f"{document.kind} {document.name}")
             if field_finding.code == "no-such-field":
                 message, field = (
                     f"unknown field {field_finding.path[-1]} in {name}",
@@ -71,13 +71,13 @@ def check(
             else:
                 message, field = (
                     field_finding.message,
-                    format_placeholders(format_path(field_finding.path)) + (f" in {name}" if value_path else ""),
+                    mask_placeholders(format_path(field_finding.path)) + (f" in {name}" if value_path else ""),
                 )
                 if field_finding.code == "refused-by-kubernetes":
                     subject = format_path(value_path) or name
-                    message = f"Kubernetes will reject {subject}: {format_placeholders(field_finding.message)}"
+                    message = f"Kubernetes will reject {subject}: {mask_placeholders(field_finding.message)}"
                 expected, hint = (
-                    format_placeholders(field_finding.expected),
+                    mask_placeholders(field_finding.expected),
                     origin.suggest_bug_report(document, value_path, spans),
                 )
             finding = Finding(
@@ -160,11 +160,11 @@ def _check_object_names(
         if document.field_spans:
             problems = [(text, f"at most {limit} characters") for text, limit, _, _ in too_long]
             for text, requirement in [*problems, *([(document.name, expected)] if expected else [])]:
-                name = format_placeholders(document.name)
+                name = mask_placeholders(document.name)
                 message = f"Kubernetes will reject {document.kind} {name}: invalid name or label"
                 spans = origin.locate_string(document, text)
                 yield Finding(
-                    "refused-by-kubernetes", message, spans=spans, found=format_placeholders(text), expected=requirement
+                    "refused-by-kubernetes", message, spans=spans, found=mask_placeholders(text), expected=requirement
                 )
             continue
         for text, limit, size, count in too_long:
@@ -217,7 +217,7 @@ def _report_long_name(
     """Return the finding for a name of `size` characters that exceeds `limit` because of `value_path`."""
     value, has_placeholder = _get_deepest_value(merged.effective, value_path), bool(PLACEHOLDER.search(text))
     max_value_length = limit - len(text) + min(len(value), 63) if isinstance(value, str) and not has_placeholder else 0
-    message = f"{format_path(value_path)} makes the {document.kind} name {format_placeholders(text)} too long"
+    message = f"{format_path(value_path)} makes the {document.kind} name {mask_placeholders(text)} too long"
     spans = values.find_value_spans(value_path, merged.sources)
     actual = f"{size} characters" + (" with a one-letter release name" if has_placeholder else "")
     expected = f"at most {limit}" + (

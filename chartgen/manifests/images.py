@@ -11,9 +11,9 @@ from chartgen.findings import Finding, Hint, KeyPath, Span
 from chartgen.findings.hints import remove
 from chartgen.kubernetes import image_name
 from chartgen.kubernetes.accessors import as_map, get_map, iter_list_items
-from chartgen.kubernetes.pod_template import find_template_path
+from chartgen.kubernetes.pod_template import find_pod_template_path
 from chartgen.manifests import origin
-from chartgen.manifests.reference_extraction import format_placeholders
+from chartgen.manifests.reference_extraction import mask_placeholders
 from chartgen.render.document import Document
 from chartgen.rules import image_hints, image_versions
 from chartgen.values import MergedValues, tree
@@ -40,7 +40,7 @@ class _Container(NamedTuple):
         return "\n".join(str(word) for key in ("command", "args") for _, word in iter_list_items(self.spec, key))
 
 
-def check(documents: Sequence[Document], merged: MergedValues) -> list[Finding]:
+def check_image_compatibility(documents: Sequence[Document], merged: MergedValues) -> list[Finding]:
     """Report each image that does not support a command, flag or agent option used by its containers."""
     findings: dict[tuple[str, KeyPath], Finding] = {}
     for container in _iter_containers(documents):
@@ -66,7 +66,7 @@ def merge_image_findings(findings: Sequence[Finding]) -> tuple[Finding, ...]:
 
 def _iter_containers(documents: Sequence[Document]) -> Iterator[_Container]:
     for document in documents:
-        template = find_template_path(document.head)
+        template = find_pod_template_path(document.head)
         if template is not None:
             pod = as_map(tree.get_value(document.head, (*template, "spec")))
             for key in ("initContainers", "containers"):
@@ -104,7 +104,7 @@ def _find_missing_features(image: str) -> list[Mapping[str, Any]]:
         return []
     version = image_versions.parse_version(tag)
     features = bundle.load_table("image_features")[kind]["features"]
-    return [row for row in features if version < image_versions.find_first_version(row["since"], version)]
+    return [row for row in features if version < image_versions.select_threshold_version(row["since"], version)]
 
 
 def _has_known_features(image: str) -> bool:
@@ -165,7 +165,7 @@ def _list_json_keys(text: Any) -> list[str]:
     except (ValueError, RecursionError):
         # the rule extra-config-not-json reports it
         return []
-    return [_format_option_name(path) for path, _ in tree.walk(config)]
+    return [_format_option_name(path) for path, _ in tree.walk_tree(config)]
 
 
 def _format_option_name(path: KeyPath) -> str:
@@ -177,7 +177,9 @@ def _find_extra_config_path(container: _Container, option: str, merged: MergedVa
     """Return the path of an option in the `extraConfig` of the container's component; () if it is not there."""
     config_path = (container.document.template.partition("-")[0], "extraConfig")
     paths = (
-        path for path, _ in tree.walk(tree.get_value(merged.user, config_path)) if _format_option_name(path) == option
+        path
+        for path, _ in tree.walk_tree(tree.get_value(merged.user, config_path))
+        if _format_option_name(path) == option
     )
     return next(((*config_path, *path) for path in paths), ())
 
@@ -202,7 +204,7 @@ def _locate_image(container: _Container, merged: MergedValues) -> tuple[KeyPath,
         is_same_kind = image_versions.find_image_kind(pinned) is image_versions.find_image_kind(image)
         if path in document.reads and is_same_kind and image_name.get_tag(pinned) == image_name.get_tag(image):
             return path, values.find_key_spans(path, merged.sources)
-    return origin.find_origin(document, (*container.path, "image"), image, merged)
+    return origin.find_field_origin(document, (*container.path, "image"), image, merged)
 
 
 def _is_image_key(path: KeyPath) -> bool:
@@ -218,7 +220,7 @@ def _report_incompatible_image(
         *([f"{len(features) - _MAX_LISTED_FEATURES} more"] if len(features) > _MAX_LISTED_FEATURES else []),
     ]
     listed = " and ".join(filter(None, (", ".join(named[:-1]), named[-1])))
-    workload = format_placeholders(f"{container.document.kind}/{container.document.name}")
+    workload = mask_placeholders(f"{container.document.kind}/{container.document.name}")
     if _has_known_features(container.image):
         message = f"{workload} will not start: {container.image} does not support {listed}"
         return Finding("incompatible-image", message, path=path, spans=spans, hint=hint)

@@ -6,7 +6,7 @@ from typing import Any
 from chartgen.findings import Finding
 from chartgen.kubernetes.accessors import get_map
 from chartgen.manifests import origin, reference_extraction
-from chartgen.manifests.reference_extraction import PodSummary, format_placeholders, get_namespace
+from chartgen.manifests.reference_extraction import PodSummary, get_namespace, mask_placeholders
 from chartgen.render.document import Document
 from chartgen.values import MergedValues
 from chartgen.values.placeholders import PLACEHOLDER
@@ -29,7 +29,7 @@ _REQUIRED_PORTS: Mapping[str, Mapping[str, str]] = {
 }
 
 
-def check(documents: Sequence[Document]) -> Iterator[Finding]:
+def check_network_policies(documents: Sequence[Document]) -> Iterator[Finding]:
     """Report each user-written or patched NetworkPolicy that blocks a required port.
 
     Policies are additive: a port is open if any policy that selects the pod allows it.
@@ -49,9 +49,9 @@ def check(documents: Sequence[Document]) -> Iterator[Finding]:
             ports, component = ", ".join(map(str, blocked)), pod.labels["component"]
             reasons = "; ".join(dict.fromkeys(blocked.values()))
             message = (
-                f"NetworkPolicy {format_placeholders(user_policy.name)} blocks port {ports} of {component}: {reasons}"
+                f"NetworkPolicy {mask_placeholders(user_policy.name)} blocks port {ports} of {component}: {reasons}"
             )
-            spans = origin.find_origin(user_policy, ("spec", "ingress"), None, MergedValues((), {}, {}))[1]
+            spans = origin.find_field_origin(user_policy, ("spec", "ingress"), None, MergedValues((), {}, {}))[1]
             yield Finding("network-policy-closes-port", message, spans=spans, found=ports)
 
 

@@ -14,7 +14,9 @@ _OPENSHIFT = ("global", "openshift", "enabled")
 _MANAGES_GATEWAY_API_SINCE = (1, 32)
 
 
-def check(documents: Iterable[Document], merged: MergedValues, version: tuple[int, int] | None) -> Iterator[Finding]:
+def check_openshift_crds(
+    documents: Iterable[Document], merged: MergedValues, version: tuple[int, int] | None
+) -> Iterator[Finding]:
     """Warn if a chart for OpenShift contains the Gateway API CRDs, which OpenShift manages itself."""
     if not tree.get_value(merged.effective, _OPENSHIFT) or (version or OLDEST_MAINTAINED) < _MANAGES_GATEWAY_API_SINCE:
         return

@@ -24,7 +24,7 @@ def guess_value_path(document: Document, path: KeyPath, field_value: Any, user: 
     names = {name for name in path if isinstance(name, str)}
     best: tuple[int, int, int, KeyPath] = (-1, 0, 0, ())
     read_ancestors = {read[:length] for read in document.reads for length in range(len(read))}
-    for candidate_path, value in tree.walk(user):
+    for candidate_path, value in tree.walk_tree(user):
         was_read = candidate_path in read_ancestors or any(
             candidate_path[:length] in document.reads for length in range(len(candidate_path) + 1)
         )
@@ -62,7 +62,7 @@ def _is_named_after(key: str | int, field: str | int) -> bool:
     return key == field or (isinstance(key, str) and str(field).lower().endswith(key.lower()))
 
 
-def find_origin(
+def find_field_origin(
     document: Document, path: KeyPath, field_value: Any, merged: MergedValues
 ) -> tuple[KeyPath, tuple[Span, ...]]:
     """Return the path and source location of the user's value that produced the field at `path`.
@@ -89,7 +89,7 @@ def find_origin(
 
 
 def suggest_bug_report(document: Document, source_path: KeyPath, spans: Sequence[Span]) -> str:
-    """Return a hint to report the error as a bug, or "" if `find_origin` traced it to the user's input."""
+    """Return a hint to report the error as a bug, or "" if `find_field_origin` traced it to the user's input."""
     return "" if source_path or spans else f"this is a bug in {document.template}; please report it with your values"
 
 
@@ -102,7 +102,7 @@ def locate_string(document: Document, text: str) -> tuple[Span, ...]:
     """Return the location of a string in an extra manifest; () for other objects."""
     if not document.field_spans:
         return ()
-    path = next((path for path, value in tree.walk(document.data) if value == text), ())
+    path = next((path for path, value in tree.walk_tree(document.data) if value == text), ())
     return (locate_field(document.field_spans, path),)
 
 
@@ -122,6 +122,6 @@ def _has_field_value(value: Any, field: str | int, field_value: Any) -> bool:
     if "{{" in value:
         return str(field) in value
     try:
-        return any(node == field_value for _, node in tree.walk(yaml12.parse_yaml(value)))
+        return any(node == field_value for _, node in tree.walk_tree(yaml12.parse_yaml(value)))
     except ValueError:
         return False

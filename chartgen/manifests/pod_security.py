@@ -8,7 +8,7 @@ from chartgen.findings import Finding
 from chartgen.kubernetes.accessors import get_map, iter_list_items
 from chartgen.kubernetes.pod_template import get_pod_spec
 from chartgen.manifests import origin
-from chartgen.manifests.reference_extraction import format_placeholders
+from chartgen.manifests.reference_extraction import mask_placeholders
 from chartgen.render import pods
 from chartgen.render.document import Document
 from chartgen.values import MergedValues, tree
@@ -25,15 +25,15 @@ _HINTS = {
 }
 
 
-def check(documents: Iterable[Document], merged: MergedValues) -> Iterator[Finding]:
+def check_pod_security(documents: Iterable[Document], merged: MergedValues) -> Iterator[Finding]:
     """Warn about each object whose pods violate the `restricted` standard, if `pods.restricted` is enabled."""
     if not tree.get_value(merged.user, _RESTRICTED):
         return
     for document in documents:
-        if problems := [*find_violations(get_pod_spec(document.head))]:
+        if problems := [*find_pod_security_violations(get_pod_spec(document.head))]:
             spans = values.find_value_spans(_RESTRICTED, merged.sources)
             if document.field_spans:
-                name, spans = format_placeholders(document.name), origin.locate_string(document, document.kind)
+                name, spans = mask_placeholders(document.name), origin.locate_string(document, document.kind)
                 hint = "set securityContext in this manifest; pods.restricted does not change extra manifests"
             else:
                 name, workload = document.template.removesuffix(".yaml"), pods.get_workload_name(document)
@@ -43,7 +43,7 @@ def check(documents: Iterable[Document], merged: MergedValues) -> Iterator[Findi
             yield Finding("pod-not-restricted", message, path=_RESTRICTED, spans=spans, hint=hint)
 
 
-def find_violations(spec: Mapping[str, Any]) -> Iterator[str]:
+def find_pod_security_violations(spec: Mapping[str, Any]) -> Iterator[str]:
     """Describe each way in which a PodSpec violates the `restricted` Pod Security Standard."""
     if any(spec.get(name) for name in ("hostNetwork", "hostPID", "hostIPC")):
         yield "the pod uses hostNetwork, hostPID or hostIPC"

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from chartgen.kubernetes.pod_template import find_template_path
+from chartgen.kubernetes.pod_template import find_pod_template_path
 from chartgen.render.document import Document
 from chartgen.values import tree
 from chartgen.values.placeholders import PLACEHOLDER, make_placeholder
@@ -60,7 +60,7 @@ def find_object_references(document: Document) -> Iterator[ObjectReference]:
 def summarize_pod(document: Document) -> PodSummary | None:
     """Summarize the pod template of an object; return None if the object creates no pods."""
     # pre-rendered documents are CRDs, which create no pods and are slow to parse
-    path = None if document.text else find_template_path(document.data)
+    path = None if document.text else find_pod_template_path(document.data)
     if path is None:
         return None
     template = tree.get_value(document.data, path)
@@ -85,7 +85,7 @@ def get_namespace(document: Document) -> str:
     return "" if name == _RELEASE_NAMESPACE else name
 
 
-def format_placeholders(text: str) -> str:
+def mask_placeholders(text: str) -> str:
     """Format a string for messages by replacing each placeholder with `RELEASE`."""
     return PLACEHOLDER.sub("RELEASE", text)
 

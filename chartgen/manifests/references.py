@@ -11,14 +11,14 @@ from typing import Any, NamedTuple
 from chartgen import schema, values
 from chartgen.findings import Finding, KeyPath, Span
 from chartgen.kubernetes.accessors import get_map
-from chartgen.kubernetes.merge_keys import is_built_in
+from chartgen.kubernetes.merge_keys import is_built_in_api_version
 from chartgen.manifests import origin, reference_extraction
 from chartgen.manifests.reference_extraction import (
     ObjectReference,
     PodSummary,
-    format_placeholders,
     format_selector,
     get_namespace,
+    mask_placeholders,
 )
 from chartgen.render import components
 from chartgen.render.document import Document
@@ -52,12 +52,12 @@ class _DanglingReference(NamedTuple):
         if not spans:
             # a patch that removed the object, or changed the labels of the pods
             spans = tuple(chart.patched[key] for key in (self.name, *self.selector) if key in chart.patched)[:1]
-        message = format_placeholders(f"{document.kind} {document.name} references a {self.kind} that does not exist")
+        message = mask_placeholders(f"{document.kind} {document.name} references a {self.kind} that does not exist")
         hint = f"the reference is in {spans[0].source if document.field_spans and spans else document.template}"
         if self.kind == "Secret":
             hint += "; if the Secret already exists in the cluster, set its name in your values"
         return Finding(
-            "dangling-reference", message, path=path, spans=spans, found=format_placeholders(self.name), hint=hint
+            "dangling-reference", message, path=path, spans=spans, found=mask_placeholders(self.name), hint=hint
         )
 
 
@@ -118,7 +118,7 @@ class _ChartIndex(NamedTuple):
         return [pod for pod in min(by_label, key=len) if selector.items() <= pod.labels.items()]
 
 
-def check(
+def check_object_references(
     documents: Sequence[Document],
     merged: MergedValues,
     created_secrets: Collection[str] = (),
@@ -133,7 +133,7 @@ def check(
     the name of each object that a patch removed to the location of that patch.
     """
     valid = [document for document in documents if document not in broken]
-    built_in = [document for document in valid if is_built_in(str(document.head.get("apiVersion")))]
+    built_in = [document for document in valid if is_built_in_api_version(str(document.head.get("apiVersion")))]
     pods = [
         (document, pod) for document in built_in if (pod := reference_extraction.summarize_pod(document)) is not None
     ]
@@ -203,7 +203,7 @@ def _collect_service_ports(document: Document) -> set[str | int]:
 def _index_user_strings(user: Mapping[str, Any]) -> dict[str, list[KeyPath]]:
     """Return the key paths of the user's non-default strings, keyed by string."""
     paths: dict[str, list[KeyPath]] = {}
-    for path, value in tree.walk(user):
+    for path, value in tree.walk_tree(user):
         if isinstance(value, str) and value != tree.get_value(schema.load_defaults(), path):
             paths.setdefault(value, []).append(path)
     return paths
@@ -222,13 +222,13 @@ def _check_duplicate_objects(documents: Sequence[Document]) -> Iterator[Finding]
                 f"{other.changed_fields[0].changed_by if other.field_spans else other.template} and {document.template}"
             )
             hint = "use a patch to change one of the chart's objects" if document.field_spans else ""
-            yield Finding("object-twice", format_placeholders(message), spans=spans, found=origins, hint=hint)
+            yield Finding("object-twice", mask_placeholders(message), spans=spans, found=origins, hint=hint)
 
 
 def _check_resources_of_bundled_crds(documents: Sequence[Document]) -> Iterator[Finding]:
     """Report extra manifests whose CRD is in the same chart. Helm resolves all kinds before it installs anything."""
     for document in documents:
-        is_custom = document.field_spans and not is_built_in(str(document.head.get("apiVersion")))
+        is_custom = document.field_spans and not is_built_in_api_version(str(document.head.get("apiVersion")))
         if not is_custom or (document.head["metadata"].get("annotations") or {}).get("helm.sh/hook"):
             continue
         group = str(document.head["apiVersion"]).partition("/")[0]
@@ -238,7 +238,7 @@ def _check_resources_of_bundled_crds(documents: Sequence[Document]) -> Iterator[
             if other.kind == "CustomResourceDefinition" and other.name.endswith(f".{group}")
         )
         if any(document.kind == spec["names"]["kind"] for spec in crd_specs):
-            name = f"{document.kind} {format_placeholders(document.name)}"
+            name = f"{document.kind} {mask_placeholders(document.name)}"
             message = f"Helm cannot install {name} because its CRD is in the same chart"
             yield Finding("object-before-definition", message, spans=origin.locate_string(document, document.kind))
 

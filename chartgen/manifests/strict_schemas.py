@@ -14,7 +14,7 @@ from typing import Any
 from chartgen import optional_deps
 from chartgen.findings import Finding, KeyPath, Rejected, format_path
 from chartgen.manifests import origin
-from chartgen.manifests.reference_extraction import format_placeholders
+from chartgen.manifests.reference_extraction import mask_placeholders
 from chartgen.render.document import Document
 from chartgen.values import MergedValues
 from chartgen.values.placeholders import decode_placeholders, strip_entries_placeholders
@@ -28,7 +28,7 @@ def find_schema_directories() -> dict[Version, Path]:
     try:
         import kubernetes_validate
     except ImportError:
-        message, hint = "the Kubernetes schemas are not installed", optional_deps.suggest_install("kubernetes")
+        message, hint = "the Kubernetes schemas are not installed", optional_deps.suggest_installing_extra("kubernetes")
         raise Rejected([Finding("kubernetes-schemas-missing", message, hint=hint)]) from None
     directories = Path(str(kubernetes_validate.__file__)).parent.glob("kubernetes-json-schema/*-local-strict")
     matches = [(re.match(r"v(\d+)\.(\d+)", directory.name), directory) for directory in directories]
@@ -89,7 +89,7 @@ def find_schema_violations(data: dict[str, Any], version: Version) -> Iterator[t
             yield path, error.message, error.instance
 
 
-def check(documents: Iterable[Document], version: Version | None, merged: MergedValues) -> list[Finding]:
+def check_strict_schemas(documents: Iterable[Document], version: Version | None, merged: MergedValues) -> list[Finding]:
     """Validate objects against the schemas of a Kubernetes version (default: the newest).
 
     Install-time values are skipped. Raise `Rejected` if there are no schemas for the version.
@@ -110,8 +110,8 @@ def check(documents: Iterable[Document], version: Version | None, merged: Merged
             # Helm may replace a placeholder with something other than a string
             if isinstance(part, str) and any(expression.plain for expression in decode_placeholders(part)):
                 continue
-            value_path, spans = origin.find_origin(document, path, part, merged)
-            full_message = f"Kubernetes {_format_version(target)} will reject {document.kind} {format_placeholders(document.name)}: {message}"
+            value_path, spans = origin.find_field_origin(document, path, part, merged)
+            full_message = f"Kubernetes {_format_version(target)} will reject {document.kind} {mask_placeholders(document.name)}: {message}"
             excerpt, hint = (
                 f"{format_path(path)}: {_format_excerpt(part)}",
                 origin.suggest_bug_report(document, value_path, spans),
@@ -127,5 +127,5 @@ def _format_version(version: Version) -> str:
 
 
 def _format_excerpt(value: Any) -> str:
-    text = format_placeholders(json.dumps(value, ensure_ascii=False))
+    text = mask_placeholders(json.dumps(value, ensure_ascii=False))
     return text if len(text) <= 80 else text[:77] + "..."

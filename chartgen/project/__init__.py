@@ -40,7 +40,7 @@ def load_build_file(path: str = FILE) -> BuildFile:
 
 def parse_build_file(content: bytes, name: str = FILE) -> BuildFile:
     """Parse and validate the content of the build file `name`. Raise `Rejected` with all of its errors."""
-    source = reader.parse_and_validate(content, name)
+    source = reader.parse_build_file_source(content, name)
     section = source.data.get("findings") or {}
     select, ignore = (tuple(section.get(key) or ()) for key in ("select", "ignore"))
     files = tuple((pattern, tuple(codes)) for pattern, codes in (section.get("files") or {}).items())

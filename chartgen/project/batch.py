@@ -116,7 +116,7 @@ def check_build(build: Build, batch: Batch, files: ValuesFiles) -> BuildResult:
     """Validate a build and return its findings."""
     try:
         return BuildResult(
-            build, pipeline.check(build.load_values(files), build.make_options(batch.selection)).findings
+            build, pipeline.run_pipeline(build.load_values(files), build.make_options(batch.selection)).findings
         )
     except Rejected as rejected:
         return BuildResult(build, rejected.diagnostics)

@@ -75,7 +75,7 @@ class Build(NamedTuple):
 
     def with_previous_version(self, index: "Index", pulled: Sequence["Entry"] = ()) -> "Build":
         """Return a copy with the previous chart version, from `index` or `pulled`, added as a target candidate."""
-        previous = index.with_entries(pulled).find_previous(self.name, self.version)
+        previous = index.with_entries(pulled).find_previous_entry(self.name, self.version)
         if previous is None:
             return self
         return self.with_candidates(metadata.inspect_chart(previous, TargetOrigin.PREVIOUS_VERSION))

@@ -31,7 +31,7 @@ class ProjectChanges(NamedTuple):
     old_errors: Sequence[Finding]
 
 
-def find_changes(charts: ProjectCharts, revision: Revision) -> ProjectChanges:
+def find_changed_charts(charts: ProjectCharts, revision: Revision) -> ProjectChanges:
     """Return the charts whose inputs have changed since a git revision, and the removed charts.
 
     The inputs are the merged values, the chart's keys in `chartgen.yaml` and the selection of findings. Moving a value

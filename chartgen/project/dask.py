@@ -41,7 +41,7 @@ def describe_runtime() -> str:
     return f"chartgen {__version__} on Python {platform.python_version()}"
 
 
-def connect(address: str) -> Client:
+def connect_to_scheduler(address: str) -> Client:
     """Connect to a Dask scheduler.
 
     Raise `ConnectionError` if the scheduler is unreachable, has no workers, or has an incompatible worker.

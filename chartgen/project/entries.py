@@ -111,7 +111,7 @@ class _ChartEntry:
             if (variables := patterns.extract_variables(layer.pattern, path)) is None:
                 continue
             bindings[variables] = None
-            if patterns.is_ambiguous(layer.pattern, path):
+            if patterns.is_ambiguous_match(layer.pattern, path):
                 message = f"{path} matches the path variables in more than one way"
                 hint = "separate the variables with / or with a character that none of their values contains"
                 self._add_finding(self.findings, "ambiguous-path", layer.path, message, hint=hint)
@@ -135,13 +135,13 @@ class _ChartEntry:
         used_defaults = ("set", *(key for key in FIELDS_BY_KEY if self.entry.get(key) is None))
         settings += [(("defaults", key), self.defaults.get(key)) for key in used_defaults]
         for start, setting in settings:
-            for path, text in tree.walk(setting, start):
+            for path, text in tree.walk_tree(setting, start):
                 for name in patterns.list_variables(text) if isinstance(text, str) else ():
                     if name not in self.variable_names:
                         self._report_unknown_variable(name, path)
 
     def _report_unknown_variable(self, name: str, path: KeyPath) -> None:
-        suggestion = suggest.find_closest(name, self.variable_names)
+        suggestion = suggest.find_closest_name(name, self.variable_names)
         literal_braces_hint = "for literal braces, set the value in a values file instead"
         self._add_finding(
             self.findings,
@@ -158,7 +158,7 @@ class _ChartEntry:
         values = dict(variables)
         findings: list[Finding] = []
         files = list(self._iter_values_files(values, findings))
-        name = patterns.substitute(self.entry["name"], values)
+        name = patterns.substitute_variables(self.entry["name"], values)
         if not names.CHART.is_valid(name):
             self._add_finding(
                 findings,
@@ -233,7 +233,7 @@ def _load_set_values(
     }
 
     def remap_spans(spans: Mapping[KeyPath, Span]) -> dict[KeyPath, Span]:
-        located_paths = [path for path, _ in tree.walk(settings) if path and (*set_path, *path) in spans]
+        located_paths = [path for path, _ in tree.walk_tree(settings) if path and (*set_path, *path) in spans]
         return {(*paths[path[0]], *path[1:]): spans[(*set_path, *path)] for path in located_paths}
 
     data: dict[str, Any] = {}

@@ -36,7 +36,7 @@ class SchedulerUnavailableError(Exception):
     """Raised when no Dask scheduler with compatible workers is available."""
 
 
-def check_all(charts: ProjectCharts, *, workers: int | None = None) -> Iterator[BuildResult]:
+def check_all_charts(charts: ProjectCharts, *, workers: int | None = None) -> Iterator[BuildResult]:
     """Check the charts and yield their results in order.
 
     `workers` is the number of processes, by default one per CPU.
@@ -45,7 +45,7 @@ def check_all(charts: ProjectCharts, *, workers: int | None = None) -> Iterator[
     return _run_batches(batch.check_build, _split_into_batches(builds, Batch((), charts.selection)), workers)
 
 
-def compare_all(charts: ProjectCharts, *, workers: int | None = None) -> Iterator[StalenessResult]:
+def compare_all_charts(charts: ProjectCharts, *, workers: int | None = None) -> Iterator[StalenessResult]:
     """Yield a staleness result for each chart, in order, without writing anything.
 
     Raise `OSError` if the published charts cannot be read.
@@ -54,7 +54,7 @@ def compare_all(charts: ProjectCharts, *, workers: int | None = None) -> Iterato
     return _run_batches(batch.compare_build, _split_into_batches(charts.builds, template), workers)
 
 
-def build_all(
+def build_all_charts(
     charts: ProjectCharts,
     *,
     step: VersionBump | None = None,
@@ -157,11 +157,14 @@ def _compile_builds(
     try:
         from chartgen.project import dask
     except ImportError:
-        raise SchedulerUnavailableError(f"Dask is not installed; {optional_deps.suggest_install('dask')}") from None
+        raise SchedulerUnavailableError(
+            f"Dask is not installed; {optional_deps.suggest_installing_extra('dask')}"
+        ) from None
     try:
         # remote workers cannot write to local staging directories
         return dask.run_batches(
-            _split_into_batches(builds, template._replace(stagings={}), _REMOTE_BATCH_SIZE), dask.connect(scheduler)
+            _split_into_batches(builds, template._replace(stagings={}), _REMOTE_BATCH_SIZE),
+            dask.connect_to_scheduler(scheduler),
         )
     except ConnectionError as error:
         raise SchedulerUnavailableError(str(error)) from None

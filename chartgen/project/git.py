@@ -16,7 +16,7 @@ class ComparisonBase(NamedTuple):
     is_fallback: bool = False
 
 
-def run(*arguments: str) -> bytes:
+def run_git(*arguments: str) -> bytes:
     """Run git and return its output. Raise GitError if it fails."""
     try:
         result = subprocess.run(["git", *arguments], capture_output=True, check=False)
@@ -29,18 +29,18 @@ def run(*arguments: str) -> bytes:
 
 def run_and_read_line(*arguments: str) -> str:
     """Run a git command that prints one line, and return that line."""
-    return os.fsdecode(run(*arguments)).rstrip("\n")
+    return os.fsdecode(run_git(*arguments)).rstrip("\n")
 
 
 def run_and_split_output(*arguments: str) -> list[str]:
     """Run a git command and split its output at NUL characters. `arguments` must include `-z`."""
-    return [field for field in os.fsdecode(run(*arguments)).split("\0") if field]
+    return [field for field in os.fsdecode(run_git(*arguments)).split("\0") if field]
 
 
-def try_run(*arguments: str) -> bool:
+def try_run_git(*arguments: str) -> bool:
     """Run a git command and return whether it exits with 0."""
     try:
-        run(*arguments)
+        run_git(*arguments)
     except GitError:
         return False
     return True
@@ -49,14 +49,14 @@ def try_run(*arguments: str) -> bool:
 def resolve_commit(revision: str) -> str:
     """Return the ID of a commit. Raise GitError if the clone does not have it."""
     # outside a repository, git's own message is the better one
-    run("rev-parse", "--git-dir")
+    run_git("rev-parse", "--git-dir")
     try:
         return run_and_read_line("rev-parse", "--verify", "--end-of-options", f"{revision}^{{commit}}")
     except GitError:
         raise GitError(f"git revision {revision} not found; in a shallow clone, fetch it first") from None
 
 
-def list_parents(commit: str) -> list[str]:
+def list_parent_commits(commit: str) -> list[str]:
     """Return the parents of a commit, including those that a shallow clone hides."""
     header = run_and_read_line("cat-file", "commit", commit).partition("\n\n")[0]
     return [line.removeprefix("parent ") for line in header.splitlines() if line.startswith("parent ")]
@@ -65,7 +65,7 @@ def list_parents(commit: str) -> list[str]:
 def find_merge_base(commit: str) -> str | None:
     """Return the merge base of `commit` and HEAD, or None if the clone's history does not contain it."""
     try:
-        return commit if commit in list_parents("HEAD") else run_and_read_line("merge-base", commit, "HEAD")
+        return commit if commit in list_parent_commits("HEAD") else run_and_read_line("merge-base", commit, "HEAD")
     except GitError:
         return None
 
@@ -105,7 +105,7 @@ def find_old_path(commit: str, path: str) -> str | None:
 
 def fetch_commit(commit: str) -> None:
     """Fetch a commit from origin unless the clone has it."""
-    if not try_run("cat-file", "-e", f"{commit}^{{commit}}"):
+    if not try_run_git("cat-file", "-e", f"{commit}^{{commit}}"):
         _fetch_from_origin(commit)
 
 
@@ -127,7 +127,9 @@ def _fetch_from_origin(*revisions: str, depth: str = "--depth=1") -> None:
     """Fetch revisions from origin. `depth` applies only to a shallow clone."""
     # a depth would make a full clone shallow
     limit = [depth] if _is_shallow_clone() else []
-    run("fetch", "--quiet", "--no-tags", "--no-recurse-submodules", *limit, "--end-of-options", "origin", *revisions)
+    run_git(
+        "fetch", "--quiet", "--no-tags", "--no-recurse-submodules", *limit, "--end-of-options", "origin", *revisions
+    )
 
 
 def _is_shallow_clone() -> bool:

@@ -28,7 +28,7 @@ def is_glob(pattern: str) -> bool:
     return re.search(_GLOB, pattern) is not None
 
 
-def substitute(text: str, values: Mapping[str, str]) -> str:
+def substitute_variables(text: str, values: Mapping[str, str]) -> str:
     """Substitute the path variables in a string. Variables missing from `values` are left unchanged."""
     return VARIABLE.sub(lambda match: values.get(match[1], match[0]), text)
 
@@ -36,14 +36,14 @@ def substitute(text: str, values: Mapping[str, str]) -> str:
 def substitute_in_path(pattern: str, values: Mapping[str, str]) -> str:
     """Substitute the variables in a path pattern. If it is a glob, escape wildcards in their values."""
     if not is_glob(pattern):
-        return substitute(pattern, values)
-    return substitute(pattern, {name: glob.escape(value) for name, value in values.items()})
+        return substitute_variables(pattern, values)
+    return substitute_variables(pattern, {name: glob.escape(value) for name, value in values.items()})
 
 
 def substitute_in_data(data: Any, values: Mapping[str, str]) -> Any:
     """Substitute the variables in all strings of nested data, except in keys."""
     if isinstance(data, str):
-        return substitute(data, values)
+        return substitute_variables(data, values)
     if isinstance(data, dict):
         return {key: substitute_in_data(item, values) for key, item in data.items()}
     return [substitute_in_data(item, values) for item in data] if isinstance(data, list) else data
@@ -90,7 +90,7 @@ def _translate_segment(segment: str, names: set[str], lazy_suffix: str) -> str:
     return _TOKEN.sub(translate_token, segment)
 
 
-def is_match(pattern: str, path: str) -> bool:
+def is_pattern_match(pattern: str, path: str) -> bool:
     """Return whether a pattern matches a path."""
     return _compile_pattern(pattern, "?").fullmatch(path) is not None
 
@@ -104,6 +104,6 @@ def extract_variables(pattern: str, path: str, *, shortest: bool = True) -> Vari
     return None if match is None else tuple(sorted(match.groupdict().items()))
 
 
-def is_ambiguous(pattern: str, path: str) -> bool:
+def is_ambiguous_match(pattern: str, path: str) -> bool:
     """Return whether a path matches a pattern in more than one way, as `x-y-z` matches `{a}-{b}`."""
     return extract_variables(pattern, path, shortest=False) != extract_variables(pattern, path)

@@ -70,7 +70,7 @@ def _pull_and_send_charts(
     """Pull each chart and send the results as they arrive. An unresponsive registry does not block the others."""
     pool.initialize_worker()
     with suppress(Rejected):
-        registry.load_engine()
+        registry.load_helm_engine()
     sender.send("ready")
     pools = {build.registry: ThreadPoolExecutor(_MAX_CONCURRENT_PULLS) for _, build in builds}
     futures: dict[Future[PullResult], int] = {
@@ -84,7 +84,7 @@ def _pull_chart(build: Build, directory: str, plain_http: bool) -> PullResult:
     """Pull the newest versions of one chart into `directory`, and return their index entries or the error."""
     destination = tempfile.mkdtemp(dir=directory)
     try:
-        return registry.pull_newest(
+        return registry.pull_newest_versions(
             str(build.registry), build.name, destination, root=build.output, plain_http=plain_http
         )
     except Rejected as rejected:

@@ -17,7 +17,7 @@ from chartgen.version import require_supported_format
 _VARIABLE_IN_FLOW_LIST = r"\[[^\]]*\{[A-Za-z]"
 
 
-def parse_and_validate(content: bytes, name: str) -> Source:
+def parse_build_file_source(content: bytes, name: str) -> Source:
     """Parse a build file. Raise `Rejected` on syntax errors, schema violations, or a format that is too new."""
     try:
         build_file = source.read_text(content, name)
@@ -49,7 +49,7 @@ def _iter_schema_errors(build_file: Source) -> Iterator[Finding]:
 def _report_unknown_key(path: KeyPath, properties: Mapping[str, Any], _: Any) -> Finding:
     """Return an error for an unknown key in chartgen.yaml, with the closest valid key as a hint."""
     key, parent = str(path[-1]), path[:-1]
-    suggestion = suggest.find_closest(key, sorted(properties))
+    suggestion = suggest.find_closest_name(key, sorted(properties))
     return Finding(
         "unknown-key",
         f"unknown key {format_path(path)}",

@@ -49,7 +49,9 @@ class Revision:
         *directories, _ = normalized.split("/")
         start = [*takewhile(lambda name: not patterns.is_glob(name), directories)]
         depth = None if "**" in normalized else len(directories) - len(start)
-        return sorted(path for path in self._walk_files("/".join(start), depth) if patterns.is_match(normalized, path))
+        return sorted(
+            path for path in self._walk_files("/".join(start), depth) if patterns.is_pattern_match(normalized, path)
+        )
 
     def has(self, path: str) -> bool:
         return self._resolve_symlinks(path) in self._entries
@@ -80,7 +82,7 @@ class Revision:
     def is_unversioned(self, path: str) -> bool:
         """Return whether a working tree file is ignored by git or is outside the repository."""
         is_outside = not Path(path).resolve().is_relative_to(Path(self._root).resolve())
-        return is_outside or git.try_run("check-ignore", "--quiet", "--", path)
+        return is_outside or git.try_run_git("check-ignore", "--quiet", "--", path)
 
     @contextmanager
     def check_out(self, old_paths: Mapping[str, str | None], empty: Sequence[str] = ()) -> Iterator[None]:
@@ -133,7 +135,7 @@ class Revision:
         repository = os.path.join(self._root, path)
         if not os.path.exists(os.path.join(repository, ".git")):
             return
-        if git.try_run("-C", repository, "cat-file", "-e", commit):
+        if git.try_run_git("-C", repository, "cat-file", "-e", commit):
             self._add_commit(commit, path)
             return
         # assume today's files, so that an optional layer is reported as unreadable instead of being omitted
@@ -193,4 +195,4 @@ def _create_file(path: Path, content: bytes) -> None:
 
 @lru_cache(maxsize=64)
 def _read_blob(entry: _TreeEntry) -> bytes:
-    return git.run("-C", entry.repository, "cat-file", "blob", entry.object_id)
+    return git.run_git("-C", entry.repository, "cat-file", "blob", entry.object_id)

@@ -58,7 +58,7 @@ class TargetFinder:
 
     def find_previous_version(self, build: Build) -> "Entry | None":
         """Return the index entry of a chart's previous version in its output directory."""
-        return self._read_index(build.output).find_previous(build.name, build.version)
+        return self._read_index(build.output).find_previous_entry(build.name, build.version)
 
     def find_charts_built_from(self, files: Sequence[str]) -> Iterable[tuple[str, "Entry"]]:
         """Yield (output directory, index entry) for each chart whose newest version was built from these files."""

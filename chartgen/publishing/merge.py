@@ -61,7 +61,7 @@ def _copy_charts(charts: Sequence[tuple[Path, Entry]], root: Path) -> None:
     atomic.make_directory(root)
     with atomic.use_staging_directory(root) as staging:
         staging.mkdir(mode=0o700)
-        staged = [publish.stage_copy(entry, directory, staging) for directory, entry in charts]
+        staged = [publish.stage_chart_copy(entry, directory, staging) for directory, entry in charts]
         for result in publish.move_staged_charts(staged, root):
             if isinstance(result, Exception):
                 raise result

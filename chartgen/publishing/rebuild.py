@@ -127,7 +127,7 @@ def _recompile_chart(
         first = rejected.diagnostics[0]
         reject("cannot-be-rebuilt", f"the values in {path} are invalid: {first.message}", path)
     return chart._replace(
-        changes=metadata.parse_changes(annotations),
+        changes=metadata.parse_changelog(annotations),
         sign_key=metadata.parse_sign_key(annotations),
         values_files=metadata.parse_values_files(annotations),
     )

@@ -61,7 +61,7 @@ class PushResult(NamedTuple):
     written: bool
 
 
-def push(archive: str, remote: str, *, plain_http: bool = False, key: SigningKey | None = None) -> PushResult:
+def push_chart(archive: str, remote: str, *, plain_http: bool = False, key: SigningKey | None = None) -> PushResult:
     """Push an archive and its signature to `remote`, such as oci://registry.example.com/charts.
 
     The signature is created with `key`, or taken from a .prov file next to the archive. Raise `Rejected` if the chart,
@@ -70,7 +70,7 @@ def push(archive: str, remote: str, *, plain_http: bool = False, key: SigningKey
     remote = _parse_registry_url(remote)
     chart_yaml = _read_chart_yaml(archive)
     name, version = chart_yaml["name"], chart_yaml["version"]
-    engine = load_engine(remote)
+    engine = load_helm_engine(remote)
     for path in (key.keyring, key.passphrase_file) if key else ():
         if path is not None and not Path(path).is_file():
             reject("file-not-found", f"file not found: {path}", path)
@@ -126,13 +126,15 @@ def _format_build_command(chart_yaml: Mapping[str, Any], remote: str, plain_http
     )
 
 
-def pull_newest(remote: str, name: str, directory: str, *, root: str, plain_http: bool = False) -> tuple[Entry, ...]:
+def pull_newest_versions(
+    remote: str, name: str, directory: str, *, root: str, plain_http: bool = False
+) -> tuple[Entry, ...]:
     """Pull the newest version and the newest stable version of a chart into `directory`.
 
     Return their index entries, with URLs relative to `root`. The result is empty if the registry does not have the
     chart. Raise `Rejected` if the registry cannot be read.
     """
-    remote, engine = _parse_registry_url(remote), load_engine(remote)
+    remote, engine = _parse_registry_url(remote), load_helm_engine(remote)
     reference = f"{remote}/{name}"
     with _open_registry_client(engine, remote, plain_http) as client:
         versions = _list_versions(engine, client, reference)
@@ -140,7 +142,7 @@ def pull_newest(remote: str, name: str, directory: str, *, root: str, plain_http
         for version in dict.fromkeys((*versions[:1], *stable_versions[:1])):
             client.pull(reference, version=version, destination=directory, plain_http=plain_http)
     return tuple(
-        index.make_entry(
+        index.make_index_entry(
             _read_chart_yaml(str(path)), hashlib.sha256(path.read_bytes()).hexdigest(), os.path.relpath(path, root)
         )
         for path in Path(directory).glob("*.tgz")
@@ -353,7 +355,7 @@ def _explain_registry_error(text: str, remote: str, plain_http: bool, pushing: b
     return "registry-refuses", f"{host} rejected the chart", ""
 
 
-def load_engine(remote: str = "") -> Any:
+def load_helm_engine(remote: str = "") -> Any:
     """Import and return Helm's engine. If it is not installed, raise `Rejected` with `remote` as the location."""
     try:
         import helm_python
@@ -362,7 +364,7 @@ def load_engine(remote: str = "") -> Any:
             "needs-helm-engine",
             "registry access requires the Helm engine, which is not installed",
             remote,
-            hint=optional_deps.suggest_install("helm"),
+            hint=optional_deps.suggest_installing_extra("helm"),
         )
     return helm_python
 

@@ -14,7 +14,7 @@ from chartgen.chart import Chart, index, metadata, publish, reader
 from chartgen.chart.archive import pack_chart
 from chartgen.chart.index import Entry, Index
 from chartgen.chart.models import ChangelogEntries, ChartContent, Folder, Published
-from chartgen.chart.published import compute_digest, read_published_charts
+from chartgen.chart.published import compute_chart_digest, read_published_charts
 from chartgen.compiler.selection import Selection, Selector
 from chartgen.findings import Finding, Rejected
 from chartgen.findings.hints import suggest_command
@@ -127,7 +127,7 @@ def publish_chart(
     for attempt in range(_MAX_ATTEMPTS):
         decision = decision or choose_version(chart, directory, requested, step, pulled=pulled)
         try:
-            return PublishOutcome(decision, publish.publish(decision.content, directory, folder=folder))
+            return PublishOutcome(decision, publish.publish_content(decision.content, directory, folder=folder))
         except Rejected as rejected:
             # another build has taken the version in the meantime
             is_taken = [finding.code for finding in rejected.diagnostics] == ["version-published"]
@@ -148,7 +148,7 @@ def choose_version(
     """Choose a chart's version, and the command to suggest after the build.
 
     Pass `output_index` if the index is already loaded. `pulled` are the newest charts in a registry
-    (`registry.pull_newest`), which the version `auto` also takes into account.
+    (`registry.pull_newest_versions`), which the version `auto` also takes into account.
     """
     root = Path(directory)
     output_index = read_published_charts(root) if output_index is None else output_index
@@ -314,7 +314,7 @@ def _find_published_chart(root: Path, entry: Entry) -> Path:
     renamed = [root / url.rpartition("/")[2] for url in urls]
     for path in (*archives, root / name / version, root / name, *renamed):
         is_chart = path.is_file() or (path / "Chart.yaml").is_file()
-        if is_chart and compute_digest(name, path) == entry.get("digest"):
+        if is_chart and compute_chart_digest(name, path) == entry.get("digest"):
             return path
     if archives:
         return archives[0]
@@ -357,6 +357,6 @@ def _apply_published_metadata(chart: Chart, entry: Entry) -> Chart:
     annotations = entry.get("annotations") or {}
     return chart._replace(
         version=entry["version"],
-        changes=metadata.parse_changes(annotations),
+        changes=metadata.parse_changelog(annotations),
         values_files=metadata.parse_values_files(annotations),
     )

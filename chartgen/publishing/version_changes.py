@@ -12,7 +12,7 @@ from chartgen.diff.state import ReleaseState
 from chartgen.findings import Finding, Rejected, Span, format_path
 from chartgen.impact.effects import Bump, choose_bump, explain_bump
 from chartgen.impact.object_diff import Change, diff_objects
-from chartgen.secrets.conceal import has_free_form
+from chartgen.secrets.conceal import has_unpublishable_value
 from chartgen.secrets.redact import is_redacted
 from chartgen.target import Target
 from chartgen.values import tree
@@ -132,7 +132,7 @@ def _describe_field(change: Change, path: Any, old: Any, new: Any) -> str:
     is_short = all(
         isinstance(side, scalar_types) and len(str(side)) <= 40 and "\n" not in str(side) for side in (old, new)
     )
-    is_hidden = any(is_redacted(side) or has_free_form(side, path) for side in (old, new))
+    is_hidden = any(is_redacted(side) or has_unpublishable_value(side, path) for side in (old, new))
     if change.kind == "Secret" or not is_short or is_hidden or "checksum" in name:
         return name
     return f"{name} from {old} to {new}"

@@ -51,7 +51,7 @@ class ComponentConditions(NamedTuple):
     results: Mapping[str, bool]
 
 
-def render(
+def render_components(
     values: Section,
     facts: Facts,
     only: str = "",
@@ -79,8 +79,8 @@ def render(
             values.reads.paths |= conditions.reads[components.format_condition_key("crds", crd.when)]
         return sorted(crd.name for crd in _select_crds(conditions, facts))
 
-    variables, common_reads = values.reads.track(
-        lambda: context.build_context(values, facts, kube_version, templates, list_crds)
+    variables, common_reads = values.reads.track_reads(
+        lambda: context.build_template_context(values, facts, kube_version, templates, list_crds)
     )
 
     def compute_cached(
@@ -94,7 +94,7 @@ def render(
 
         if templates is not None:
             return compute()
-        return _CACHE.get(
+        return _CACHE.get_or_compute(
             (template, consul_versions.get_current_version(), kube_version, read_paths), values, compute_with_reads
         )
 
@@ -165,7 +165,7 @@ def _render_documents(
     template: TemplateFile, variables: Mapping[str, Any], reads: ReadTracker, earlier_reads: frozenset[KeyPath]
 ) -> tuple[Document, ...]:
     """Render a template into documents. `earlier_reads` are additional value paths that they depend on."""
-    text, read_paths = reads.track(partial(variables["script"], template.source))
+    text, read_paths = reads.track_reads(partial(variables["script"], template.source))
     documents = []
     for manifest in _SEPARATOR.split(text):
         data = parse_manifest(manifest) if manifest.strip() else None

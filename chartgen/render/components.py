@@ -88,7 +88,7 @@ def load_chart_metadata() -> Mapping[str, Any]:
 
 def get_app_version(values: Mapping[str, Any]) -> str:
     """Return the Consul version in the image tag, or the target Consul version if the tag is not a version."""
-    image = image_name.parse_reference(str(values["server"].get("image") or values["global"].get("image")))
+    image = image_name.parse_image_reference(str(values["server"].get("image") or values["global"].get("image")))
     tag = re.fullmatch(r"v?([0-9]+\.[0-9]+\..+)", image.tag) if image is not None else None
     return tag[1] if tag is not None else consul_versions.get_current_version().version
 

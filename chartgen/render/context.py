@@ -22,7 +22,7 @@ class EmbeddedTypeError(Exception):
     """Raised when a string contains the wrong type of YAML, such as a list instead of a map."""
 
 
-def build_context(
+def build_template_context(
     values: Section,
     facts: Facts,
     kube_version: tuple[int, int] | None = None,
@@ -51,7 +51,7 @@ def build_context(
         """Render a template, caching its output. Every call records the values that the template read."""
         if source not in outputs:
             template = jinja.get_template(source)
-            outputs[source] = values.reads.track(lambda: template.render(context))
+            outputs[source] = values.reads.track_reads(lambda: template.render(context))
         text, read_paths = outputs[source]
         values.reads.paths |= read_paths
         return text
@@ -104,7 +104,7 @@ def build_context(
         "script": render_once,
         "chart": components.load_chart_metadata(),
         "control_plane_version": _get_control_plane_version,
-        "consul_at_least": consul_versions.is_at_least,
+        "consul_at_least": consul_versions.is_consul_at_least,
         "kube_at_least": lambda minor: kube_version is None or kube_version >= (1, minor),
         "merge": _merge_maps,
         "range": range,
@@ -128,7 +128,7 @@ def _merge_maps(*maps: Any) -> dict[Any, Any]:
 
 def _parse_image_tag(image: str) -> str:
     """Return an image's tag, without the digest; "" if there is none."""
-    parts = image_name.parse_reference(image)
+    parts = image_name.parse_image_reference(image)
     return parts.tag if parts is not None else image.partition(":")[2].partition(":")[0]
 
 

@@ -79,7 +79,7 @@ class Document:
         """The whole object. Do not modify it."""
         return _parse_yaml(self.text) if self.text else self.head
 
-    def for_release(self, release: str, namespace: str) -> "Document":
+    def resolve_for_release(self, release: str, namespace: str) -> "Document":
         """Return the document as the chart's template renders it for a release."""
         if self.template_data is not None:
             return replace(self, head=self.template_data, template_data=None)

@@ -82,7 +82,7 @@ class ValuesEnvironment(jinja2.Environment):
     concatenate = staticmethod(concatenate_strings)
     evaluate_or = staticmethod(lambda left, right: left or right())
     evaluate_conditional = staticmethod(lambda test, yes, no: yes() if test else no())
-    format_output = staticmethod(scalar.finalize)
+    format_output = staticmethod(scalar.format_expression_result)
 
     def extend_context(self, defaults: Mapping[str, Any]) -> Mapping[str, Any]:
         """Return the template variables and functions. Subclasses override this to replace some of `defaults`."""

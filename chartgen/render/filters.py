@@ -18,7 +18,7 @@ def concatenate_strings(parts: Sequence[Any]) -> str:
 
 def indent_value(value: Any, width: int) -> Markup:
     """Format a value for template output, and indent all lines but the first by `width` columns."""
-    return Markup(str(scalar.finalize(value)).replace("\n", "\n" + " " * width))
+    return Markup(str(scalar.format_expression_result(value)).replace("\n", "\n" + " " * width))
 
 
 def format_shell_lines(values: Iterable[Any], before: str, after: str = "", globs: bool = True) -> Markup:

@@ -14,7 +14,7 @@ from typing import Any, NamedTuple
 import yaml12
 
 from chartgen.findings import Finding, KeyPath, Rejected, format_path
-from chartgen.kubernetes.pod_template import find_template_path
+from chartgen.kubernetes.pod_template import find_pod_template_path
 from chartgen.render import components
 from chartgen.render.document import Document, drop_nulls
 from chartgen.values import merging, tree
@@ -105,7 +105,7 @@ def merge_api_gateway_value(name: str, class_value: Any, pods: Mapping[str, Any]
     return class_value
 
 
-def iter_changed_paths(new: Mapping[str, Any], old: Mapping[str, Any]) -> Iterator[KeyPath]:
+def iter_changed_pod_paths(new: Mapping[str, Any], old: Mapping[str, Any]) -> Iterator[KeyPath]:
     """Yield the paths under `pods` that differ between two sets of values."""
     paths = {
         path[:3]: None
@@ -131,7 +131,7 @@ def _iter_pod_options(pods: Mapping[str, Any], workload: str) -> Iterator[_PodOp
 
 def _apply_options_to_document(document: Document, pods: Mapping[str, Any]) -> Document:
     """Return a document with the `pods` values merged into its pod template, if it has a pod template."""
-    pod_path = find_template_path(document.head)
+    pod_path = find_pod_template_path(document.head)
     reads = document.reads
     if (KEY,) in reads:
         # the template read all of `pods` for the gateway class

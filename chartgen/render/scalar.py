@@ -61,7 +61,7 @@ def format_truncated_json(value: Any, max_length: int = 60) -> str:
     return text if len(text) <= max_length else text[: max_length - 3] + "..."
 
 
-def finalize(value: Any) -> Any:
+def format_expression_result(value: Any) -> Any:
     """Format the result of a Jinja `{{ expression }}` as a plain YAML scalar or JSON. Markup is unchanged."""
     if is_markup(value):
         return value

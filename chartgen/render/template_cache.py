@@ -25,11 +25,11 @@ class TemplateCache(threading.local):
         self._values: Section | None = None
         self._content_at: Callable[[KeyPath], bytes]
 
-    def get(self, template: Hashable, values: Section, compute: Callable[[], T]) -> T:
+    def get_or_compute(self, template: Hashable, values: Section, compute: Callable[[], T]) -> T:
         """Return the cached result for these values, or call `compute` and cache its result."""
         if values is not self._values:
             # serialize to bytes, so that 1, 1.0 and true differ
-            self._values, self._content_at = values, cache(lambda path: marshal.dumps(values.snapshot(path), 2))
+            self._values, self._content_at = values, cache(lambda path: marshal.dumps(values.get_snapshot(path), 2))
         content_at = self._content_at
         by_paths = self._results.setdefault(template, {})
         for paths, results in by_paths.items():
@@ -40,7 +40,7 @@ class TemplateCache(threading.local):
                 results[key] = results.pop(key)
                 cached: T = results[key]
                 return cached
-        result, read_paths = values.reads.track(compute)
+        result, read_paths = values.reads.track_reads(compute)
         paths = tuple(sorted(read_paths))
         results = by_paths.setdefault(paths, {})
         results[tuple(map(content_at, paths))] = result

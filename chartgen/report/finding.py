@@ -22,11 +22,11 @@ def sort_by_location(findings: Sequence[Finding]) -> list[Finding]:
 
 def format_one_line(finding: Finding) -> str:
     """Format a finding as one line, without its location."""
-    details = [*list_details(finding), *list_part_hints(finding), *list_affected_charts(finding)]
+    details = [*list_finding_details(finding), *list_part_hints(finding), *list_affected_charts(finding)]
     return finding.message + "".join(f"; {label}: {detail}" for label, detail in details)
 
 
-def list_details(finding: Finding) -> list[tuple[str, str]]:
+def list_finding_details(finding: Finding) -> list[tuple[str, str]]:
     """Return (label, text) pairs for the finding's non-empty `found`, `expected` and `hint`."""
     details = (("found", finding.found), ("expected", finding.expected), ("hint", finding.hint))
     return [(label, detail) for label, detail in details if detail]

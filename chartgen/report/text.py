@@ -5,7 +5,7 @@ import unicodedata
 from collections.abc import Sequence
 
 from chartgen.findings import Finding, Span, format_path
-from chartgen.report.finding import list_affected_charts, list_details, list_part_hints, sort_by_location
+from chartgen.report.finding import list_affected_charts, list_finding_details, list_part_hints, sort_by_location
 from chartgen.report.terminal import Paint, make_painter
 from chartgen.secrets.findings import collapse_masks
 from chartgen.values.user_text import replace_nonprintable
@@ -21,7 +21,7 @@ def format_findings(findings: Sequence[Finding], *, use_color: bool = False, wid
         return ""
     paint = make_painter(use_color)
     blocks = ["\n".join(_format_finding(finding, width, paint)) for finding in sort_by_location(findings)]
-    return "\n\n".join([*blocks, format_counts(findings)]) + "\n"
+    return "\n\n".join([*blocks, format_severity_counts(findings)]) + "\n"
 
 
 def _format_finding(finding: Finding, width: int, paint: Paint) -> list[str]:
@@ -34,7 +34,7 @@ def _format_finding(finding: Finding, width: int, paint: Paint) -> list[str]:
         lines.append(f"{margin}{paint('-->', '34')} {replace_nonprintable(str(span))}")
         if span.text:
             lines.extend(_format_excerpt(collapse_masks(span), gutter, width, color, paint))
-    for label, detail in (*list_details(finding), *list_affected_charts(finding)):
+    for label, detail in (*list_finding_details(finding), *list_affected_charts(finding)):
         sentence, command = _split_command(detail) if label == "hint" else (detail, "")
         lines.append(f"{margin} {paint('= ' + label, '36')}: {replace_nonprintable(sentence)}")
         if command:
@@ -90,7 +90,7 @@ def _measure_width(text: str) -> int:
     )
 
 
-def format_counts(findings: Sequence[Finding]) -> str:
+def format_severity_counts(findings: Sequence[Finding]) -> str:
     """Summarize the number of findings by severity, such as "2 errors, 1 warning"."""
     counts = [(sum(finding.severity == severity for finding in findings), severity) for severity in _COLORS]
     return ", ".join(f"{number} {severity}{'s' * (number != 1)}" for number, severity in counts if number)

@@ -10,7 +10,7 @@ from chartgen.compiler.options import Options
 from chartgen.findings import Finding, Hint, KeyPath, flatten_findings, format_path
 from chartgen.findings.hints import Edit
 from chartgen.schema import chart_versions, consul_versions, removed
-from chartgen.schema.chart_versions import is_in_use, resolve_value
+from chartgen.schema.chart_versions import is_key_in_use, resolve_value
 from chartgen.values import merging, source, tree
 from chartgen.values.inputs import LoadedValues
 from chartgen.values.source import Source
@@ -41,7 +41,7 @@ def report_default_changes(sources: Sequence[Source], old_user: Mapping[str, Any
     old = merging.apply_defaults(user, chart_versions.get_default((), version))
     errors = _collect_error_codes(sources)
     for key in list_non_image_keys():
-        if not chart_versions.has_key(key, version) or not is_in_use(key, old):
+        if not chart_versions.has_key(key, version) or not is_key_in_use(key, old):
             continue
         before, after = resolve_value(key, old), resolve_value(key, new)
         if tree.is_identical(before, after) or removed.is_required_by_removed_value(key, old_user):
@@ -63,7 +63,7 @@ def summarize_unset_defaults(user: Mapping[str, Any]) -> Iterator[Finding]:
     effective = merging.apply_defaults(user, schema.load_defaults())
     changed = {}
     for key in list_non_image_keys():
-        is_relied_on = not tree.has_path(user, key) and is_in_use(key, effective)
+        is_relied_on = not tree.has_path(user, key) and is_key_in_use(key, effective)
         if is_relied_on and (versions := chart_versions.list_affected_versions(key, schema.index_defaults()[key], key)):
             changed[key] = versions[-1]
     if changed:
@@ -110,5 +110,5 @@ def _suggest_old_default(
 
 
 def _collect_error_codes(sources: Sequence[Source]) -> set[str]:
-    findings = pipeline.check(LoadedValues(tuple(sources)), Options()).findings
+    findings = pipeline.run_pipeline(LoadedValues(tuple(sources)), Options()).findings
     return {finding.code for finding in flatten_findings(findings) if finding.severity == "error"}

@@ -23,9 +23,9 @@ from chartgen.values.inputs import LoadedValues, ValuesArguments
 from chartgen.values.source import Source
 
 
-def read_sources(files: Sequence[str]) -> Sequence[Source]:
+def load_values_files(files: Sequence[str]) -> Sequence[Source]:
     """Load values files. Raise `Rejected` if one cannot be read."""
-    loaded = ValuesArguments(tuple(files)).read()
+    loaded = ValuesArguments(tuple(files)).load_inputs()
     if loaded.findings:
         raise Rejected(loaded.findings)
     return loaded.sources
@@ -55,7 +55,7 @@ class EditContext:
         deployments = [deployment for deployment, _ in self._find_layers(file)]
         return self._since or deployment_values.find_pinned_version(deployments, Options())
 
-    def is_listed(self, file: str) -> bool:
+    def is_in_build_file(self, file: str) -> bool:
         """Return whether a chart of `chartgen.yaml` uses a file."""
         return bool(self._finder.find_builds([file]))
 
@@ -76,15 +76,15 @@ class EditContext:
             *(unknown.path for layer in layers for unknown in layer.unknown),
         ]
 
-    def read_others(self, file: str) -> Sequence[Source] | None:
+    def read_other_sources(self, file: str) -> Sequence[Source] | None:
         """Load the release's other values files, or return None if they are unknown."""
         if not self._others:
             return None
-        return read_sources([other for other in self._others if not _is_same_file(other, file)])
+        return load_values_files([other for other in self._others if not _is_same_file(other, file)])
 
     def list_overrides(self, file: str) -> list[KeyPath]:
         """Return the key paths whose defaults are overridden by other values files that may precede `file`."""
-        if (others := self.read_others(file)) is not None:
+        if (others := self.read_other_sources(file)) is not None:
             return [*tidy.find_changed_defaults(merge_sources(others))]
         own_paths = self._changed_defaults.get(os.path.realpath(file), ())
         in_neighbors = [path for path, count in self._override_counts.items() if count > (path in own_paths)]
@@ -97,12 +97,12 @@ class EditContext:
         the file is a release. Failing that, return one release whose layers are unknown.
         """
         options, since = self._build_options(file), self.find_chart_version(file)
-        if (others := self.read_others(file)) is not None:
+        if (others := self.read_other_sources(file)) is not None:
             return [ReleaseContext(others, since=since, options=options)]
         releases = [
-            deployment_values.describe_release(deployment, Options(chart_version=self._since))._replace(
-                below=[Source("", deployment_values.merge_known(deployment.layers[:index]))],
-                above=[Source("", deployment_values.merge_known(deployment.layers[index + 1 :]))],
+            deployment_values.build_release_context(deployment, Options(chart_version=self._since))._replace(
+                below=[Source("", deployment_values.merge_known_values(deployment.layers[:index]))],
+                above=[Source("", deployment_values.merge_known_values(deployment.layers[index + 1 :]))],
             )
             for deployment, index in self._find_layers(file)
         ]

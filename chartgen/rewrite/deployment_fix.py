@@ -14,8 +14,8 @@ from chartgen.discovery.deployment import Deployment, Layer
 from chartgen.discovery.snapshot import Snapshot
 from chartgen.findings import Finding, Fix, KeyPath, Span, flatten_findings
 from chartgen.rewrite import deployment_values, shared_text, span_edits
-from chartgen.rewrite.deployment_values import mark_unknown
-from chartgen.rewrite.fix import MAX_PASSES, apply_to_data, report_unsafe_fix
+from chartgen.rewrite.deployment_values import merge_with_unknown_markers
+from chartgen.rewrite.fix import MAX_PASSES, apply_fix_to_data, report_unsafe_fix
 from chartgen.schema import removed
 from chartgen.values import merging, tree
 
@@ -56,7 +56,7 @@ class DeploymentFixer:
         original, fixed = snapshot, list[Finding]()
         for _ in range(MAX_PASSES):
             before, unsafe, manual = snapshot, dict[Span, Finding](), dict[Span, SkippedFix]()
-            for index, finding, fix in list(self.list_fixable(snapshot)):
+            for index, finding, fix in list(self.iter_fixable_findings(snapshot)):
                 span = finding.spans[0] if finding.spans else snapshot.discovery.deployments[index].span
                 try:
                     edited = self.apply_fix(snapshot, index, fix)
@@ -74,7 +74,7 @@ class DeploymentFixer:
         results = [check_deployment(deployment, self._options) for deployment in snapshot.list_deployments(self._files)]
         return DeploymentEdits(snapshot, fixed, [*merge_findings(results), *unsafe.values()], [*manual.values()])
 
-    def list_fixable(self, snapshot: Snapshot) -> Iterator[tuple[int, Finding, Fix]]:
+    def iter_fixable_findings(self, snapshot: Snapshot) -> Iterator[tuple[int, Finding, Fix]]:
         """Yield each fixable finding with the index of its deployment, deeper keys first."""
         for index, deployment in enumerate(snapshot.discovery.deployments):
             if not deployment.files.isdisjoint(self._files):
@@ -95,7 +95,9 @@ class DeploymentFixer:
             if position == index or (spans & _collect_edited_spans(deployment, fix) and self._has_fix(deployment, fix)):
                 edited = self._edit_layers(edited, position, fix)
         for old, new in zip(deployments, edited.discovery.deployments, strict=True):
-            is_changed = not tree.is_identical(mark_unknown(old.layers), mark_unknown(new.layers))
+            is_changed = not tree.is_identical(
+                merge_with_unknown_markers(old.layers), merge_with_unknown_markers(new.layers)
+            )
             if old is deployments[index] and not _has_fixed_values(old.layers, new.layers, fix):
                 raise ManualEditError("the edit would not produce the intended values")
             if is_changed and not (self._has_fix(old, fix) and _has_fixed_values(old.layers, new.layers, fix)):
@@ -111,7 +113,7 @@ class DeploymentFixer:
         risks = (
             deployment_values.find_deployment_risk(old, new, self._options)
             for old, new, safe in zip(*states, strict=True)
-            if not tree.is_identical(mark_unknown(new.layers), mark_unknown(safe.layers))
+            if not tree.is_identical(merge_with_unknown_markers(new.layers), merge_with_unknown_markers(safe.layers))
         )
         return next(filter(None, risks), "")
 
@@ -123,11 +125,11 @@ class DeploymentFixer:
         # a list, because deployments are not hashable
         if (known := next((findings for other, findings in self._findings if other == deployment), None)) is not None:
             return known
-        user = deployment_values.merge_known(deployment.layers)
+        user = deployment_values.merge_known_values(deployment.layers)
         effective = merging.apply_defaults(user, schema.load_defaults())
         since = deployment_values.find_pinned_version([deployment], self._options)
         findings = tuple(
-            removed.restrict_fix(finding, effective, since)
+            removed.drop_unsafe_fix(finding, effective, since)
             if finding.fix and removed.is_removed_value_finding(finding)
             else finding
             for finding in flatten_findings(check_deployment(deployment, self._options).findings)
@@ -165,13 +167,15 @@ class DeploymentFixer:
             edited = snapshot.overlay({span.source: new_text})
             if new_text != text and _list_deployment_identities(edited) == _list_deployment_identities(snapshot):
                 new_layers = edited.discovery.deployments[index].layers
-                if any(tree.is_identical(mark_unknown([new_layer]), expected) for new_layer in new_layers):
+                if any(
+                    tree.is_identical(merge_with_unknown_markers([new_layer]), expected) for new_layer in new_layers
+                ):
                     return edited
         raise ManualEditError("the value cannot be edited reliably")
 
 
 def _has_key(layer: Layer, path: KeyPath) -> bool:
-    data = mark_unknown([layer])
+    data = merge_with_unknown_markers([layer])
     return tree.has_path(data, path) or tree.get_value(data, path) is not None
 
 
@@ -181,13 +185,13 @@ def _collect_edited_spans(deployment: Deployment, fix: Fix) -> set[Span]:
 
 def _compute_fixed_values(layers: Sequence[Layer], fix: Fix) -> Any:
     """Return the merged values after a fix, or None if it does not apply or changes nothing."""
-    before = mark_unknown(layers)
+    before = merge_with_unknown_markers(layers)
     after = tree.copy_tree(before)
-    return after if apply_to_data(after, fix) and not tree.is_identical(before, after) else None
+    return after if apply_fix_to_data(after, fix) and not tree.is_identical(before, after) else None
 
 
 def _has_fixed_values(old: Sequence[Layer], new: Sequence[Layer], fix: Fix) -> bool:
-    return tree.is_identical(mark_unknown(new), _compute_fixed_values(old, fix))
+    return tree.is_identical(merge_with_unknown_markers(new), _compute_fixed_values(old, fix))
 
 
 def _list_deployment_identities(snapshot: Snapshot) -> list[tuple[object, ...]]:

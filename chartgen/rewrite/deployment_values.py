@@ -23,7 +23,7 @@ from chartgen.values.source import Source
 _UNKNOWN = "\0unknown"
 
 
-def merge_known(layers: Sequence[Layer]) -> dict[str, Any]:
+def merge_known_values(layers: Sequence[Layer]) -> dict[str, Any]:
     """Merge the known values of layers, skipping the assignments that Helm rejects."""
     merged: dict[str, Any] = {}
     for layer in layers:
@@ -32,10 +32,10 @@ def merge_known(layers: Sequence[Layer]) -> dict[str, Any]:
     return merged
 
 
-def mark_unknown(layers: Sequence[Layer]) -> Any:
+def merge_with_unknown_markers(layers: Sequence[Layer]) -> Any:
     """Merge layers, with a marker for each unknown value, so that two results can be compared."""
-    merged = merge_known(layers)
-    for path, _, _ in unknown_values.collect_unknown(layers):
+    merged = merge_known_values(layers)
+    for path, _, _ in unknown_values.collect_unknown_values(layers):
         is_map = isinstance(tree.get_value(merged, path), Mapping)
         merged = tree.replace_value(merged, (*path, _UNKNOWN) if is_map else path, _UNKNOWN)
     return merged
@@ -44,11 +44,11 @@ def mark_unknown(layers: Sequence[Layer]) -> Any:
 def find_pinned_version(deployments: Sequence[Deployment], options: Options) -> str | None:
     """Return the oldest pinned chart version, or None if any deployment lacks an exact version."""
     pins = [options.chart_version or deployment.chart_version or "" for deployment in deployments]
-    versions = [version for pin in pins if (version := chart_versions.find_version(pin))]
+    versions = [version for pin in pins if (version := chart_versions.find_recorded_version(pin))]
     return min(versions, key=consul_versions.parse_version_number) if pins and len(versions) == len(pins) else None
 
 
-def describe_release(deployment: Deployment, options: Options) -> ReleaseContext:
+def build_release_context(deployment: Deployment, options: Options) -> ReleaseContext:
     """Return a deployment's chart version, release name and namespace as a `ReleaseContext` without layers."""
     since = find_pinned_version([deployment], options)
     consul = resolve_pin(since).consul if since else None
@@ -58,10 +58,12 @@ def describe_release(deployment: Deployment, options: Options) -> ReleaseContext
 
 def find_deployment_risk(old: Deployment, new: Deployment, options: Options) -> str:
     """Return why a change of a deployment's values is unsafe for its running release, or "" if it is safe."""
-    changed = safety.find_changed_paths(mark_unknown(old.layers), mark_unknown(new.layers))
-    for path, span, _ in unknown_values.collect_unknown(new.layers) if changed else ():
+    changed = safety.find_changed_paths(merge_with_unknown_markers(old.layers), merge_with_unknown_markers(new.layers))
+    for path, span, _ in unknown_values.collect_unknown_values(new.layers) if changed else ():
         # an install-time value cannot change which objects and fields the chart has
         if any(paths_overlap(path, other) for other in changed) or not can_be_install_time(format_path(path)):
             subject = format_path(path) or f"the source at {span}"
             return f"the effect of the change cannot be determined because {subject} is unknown"
-    return safety.find_upgrade_risk(merge_known(old.layers), merge_known(new.layers), describe_release(old, options))
+    return safety.find_upgrade_risk(
+        merge_known_values(old.layers), merge_known_values(new.layers), build_release_context(old, options)
+    )

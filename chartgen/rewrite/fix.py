@@ -20,7 +20,7 @@ from chartgen.findings import Finding, Fix, KeyPath, Rejected, Span, flatten_fin
 from chartgen.rewrite import changed_defaults, safety, upgrade_steps, yaml_edits
 from chartgen.rewrite.safety import ReleaseContext
 from chartgen.schema import chart_versions, consul_versions, removed
-from chartgen.secrets.redact import redact, redact_lines
+from chartgen.secrets.redact import redact_data, redact_lines
 from chartgen.values import files, merging, source, tree
 from chartgen.values.inputs import LoadedValues
 from chartgen.values.source import Source
@@ -40,7 +40,7 @@ def read_values_text(path: str) -> str:
     return files.decode_text(raw, path)
 
 
-def fix_text(
+def fix_values_text(
     text: str,
     name: str,
     codes: Collection[str] = (),
@@ -71,7 +71,7 @@ def fix_text(
 
     @cache
     def check_draft(draft: str) -> tuple[Finding, ...]:
-        return check_text(draft, name, base_sources)
+        return check_values_text(draft, name, base_sources)
 
     def list_fixable_findings(draft: str) -> list[Finding]:
         """Return the findings in `draft` that have a fix and are selected by `codes`."""
@@ -117,7 +117,7 @@ def fix_text(
     running = apply_fixes(text, conversions)
     risks = safety.find_unsafe_fixes(
         [fix for fix in list_fixes(initial) if fix not in conversions],
-        lambda skipped: find_risk(running, apply_passes(skipped)[0], releases),
+        lambda skipped: find_edit_risk(running, apply_passes(skipped)[0], releases),
     )
     new_text, resolved = apply_passes([fix for fix, _ in risks])
     remaining = [finding for finding in check_draft(new_text) if not base_sources or _is_in_file(finding, name)]
@@ -131,7 +131,7 @@ def list_fixes(candidates: Iterable[Finding]) -> list[Fix]:
     return [finding.fix for finding in flatten_findings(candidates) if finding.fix is not None]
 
 
-def find_risk(before: str, after: str, releases: Sequence[ReleaseContext]) -> str:
+def find_edit_risk(before: str, after: str, releases: Sequence[ReleaseContext]) -> str:
     """Return why editing a values file is unsafe for one of the releases that use it, or "" if it is safe."""
     if before == after or not releases:
         return ""
@@ -156,13 +156,14 @@ def describe_fix(fix: Fix, *, is_done: bool = False) -> str:
         case "replace":
             verb, details = (
                 "change",
-                f"{key} to {truncate_text(yaml_edits.format_inline(redact(fix.to, fix.path)), 60)}",
+                f"{key} to {truncate_text(yaml_edits.format_inline_yaml(redact_data(fix.to, fix.path)), 60)}",
             )
         case "remove":
             verb, details = "remove", key
         case "become":
             entries = ", ".join(
-                f"{format_path(path)}: {yaml_edits.format_inline(redact(value, path))}" for path, value in fix.to
+                f"{format_path(path)}: {yaml_edits.format_inline_yaml(redact_data(value, path))}"
+                for path, value in fix.to
             )
             verb, details = "replace", f"{key} with {truncate_text(entries, 80)}"
     return f"{verb}{'d' if is_done else ''} {details}"
@@ -181,7 +182,7 @@ def _adjust_removed_value_fixes(
         # moving a value that the chart ignores would enable something; removing it does not
         is_removal = conversion.fix is not None and conversion.fix.action == "remove"
         is_converted = convert and (is_removal or removed.is_in_chart_version(conversion.path, since))
-        allowed[conversion.path] = conversion if is_converted else removed.restrict_fix(conversion, effective, since)
+        allowed[conversion.path] = conversion if is_converted else removed.drop_unsafe_fix(conversion, effective, since)
     return [
         replace(finding, fix=allowed[finding.path].fix, hint=allowed[finding.path].hint)
         if finding.path in allowed
@@ -190,7 +191,7 @@ def _adjust_removed_value_fixes(
     ]
 
 
-def migrate_text(
+def migrate_values_text(
     text: str,
     name: str = "values.yaml",
     others: Sequence[Source] | None = None,
@@ -203,14 +204,14 @@ def migrate_text(
 
     Return the new text, the findings for the values that were moved or removed, and the remaining findings, including
     changed defaults. Without `since`, make only changes that affect no chart version. For the other arguments, see
-    `fix_text`.
+    `fix_values_text`.
     """
     codes = {"removed-value", *(code for code in rules.index_rules() if code.startswith("removed-"))}
-    new_text, resolved, remaining = fix_text(
+    new_text, resolved, remaining = fix_values_text(
         text, name, codes, others, since=since, set_elsewhere=set_elsewhere, releases=releases
     )
     if since is not None:
-        new_text, converted, remaining = fix_text(
+        new_text, converted, remaining = fix_values_text(
             new_text, name, codes, others, since=since, convert=True, releases=releases
         )
         resolved, remaining = [*resolved, *converted], (*remaining, *_report_oldest_chart(converted, name, since))
@@ -249,9 +250,9 @@ def _is_in_file(finding: Finding, name: str) -> bool:
     return not spans or any(span.source == name for span in spans)
 
 
-def check_text(text: str, name: str, below: Sequence[Source] = ()) -> tuple[Finding, ...]:
+def check_values_text(text: str, name: str, below: Sequence[Source] = ()) -> tuple[Finding, ...]:
     """Check the text, merged over the sources `below`, and return the findings."""
-    return pipeline.check(LoadedValues((*below, source.read_text(text, name))), Options()).findings
+    return pipeline.run_pipeline(LoadedValues((*below, source.read_text(text, name))), Options()).findings
 
 
 def _validate_without_limit(text: str, name: str, base_sources: Sequence[Source]) -> list[Finding]:
@@ -268,7 +269,7 @@ def apply_fixes(text: str, fixes: Sequence[Fix]) -> str:
     # deeper keys first, because renaming a parent changes their paths
     new_text = _apply_and_verify(text, sorted(fixes, key=lambda fix: -len(fix.path)))
     return bom + (
-        yaml_edits.quote_plain_scalars(new_text) if new_text != text and yaml_edits.is_json(text) else new_text
+        yaml_edits.quote_plain_scalars(new_text) if new_text != text and yaml_edits.is_json_object(text) else new_text
     )
 
 
@@ -286,7 +287,7 @@ def _apply_and_verify(text: str, fixes: Sequence[Fix]) -> str:
     try:
         # an alias shares its data with the anchor, and must not change along with it
         expected = tree.copy_tree(source.read_text(text, "").data)
-        if all(apply_to_data(expected, fix) for fix in fixes):
+        if all(apply_fix_to_data(expected, fix) for fix in fixes):
             new_text = yaml_edits.edit_yaml(text, fixes)
             if source.read_text(new_text, "").data == expected:
                 return new_text
@@ -298,7 +299,7 @@ def _apply_and_verify(text: str, fixes: Sequence[Fix]) -> str:
     return _apply_and_verify(_apply_and_verify(text, fixes[:half]), fixes[half:])
 
 
-def apply_to_data(data: Any, fix: Fix) -> bool:
+def apply_fix_to_data(data: Any, fix: Fix) -> bool:
     """Apply a fix to parsed values. Return False if its key is missing or the new key already exists."""
     parent, key = tree.get_value(data, fix.path[:-1]), fix.path[-1]
     try:

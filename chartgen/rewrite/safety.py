@@ -117,7 +117,7 @@ def _iter_inherited_values(paths: Sequence[KeyPath], release: ReleaseContext) ->
     ]
     # images are excluded because every chart version has its own
     keys = [path for path in paths if format_path(path) not in schema.list_paths_referencing("imageReference")]
-    for version in [release.since] if release.since else reversed(chart_versions.list_versions()):
+    for version in [release.since] if release.since else reversed(chart_versions.list_chart_versions()):
         defaults = {key: chart_versions.get_default(key, version) for key in keys}
         alternatives.append((f"with the defaults of chart {version}", defaults))
     seen: list[UserValues] = [{}]

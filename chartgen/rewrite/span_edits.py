@@ -69,7 +69,7 @@ def _propose_value_edits(line: str, start: int, end: int, source: Source, fix: F
     as_json = json.dumps(fix.to, ensure_ascii=False)
     in_same_quotes = f"{quote}{fix.to if isinstance(fix.to, str) else as_json}{quote}"
     # the value of an assignment is a string for the tool, and gets its type from Helm
-    spellings = [in_same_quotes] if source.edits else [in_same_quotes, yaml_edits.format_inline(fix.to), as_json]
+    spellings = [in_same_quotes] if source.edits else [in_same_quotes, yaml_edits.format_inline_yaml(fix.to), as_json]
     for spelling in dict.fromkeys(spellings):
         yield line[:start] + spelling + line[end:]
 

@@ -78,7 +78,7 @@ def format_relative_path(schema: Path, file: Path) -> str:
     return path if path.startswith("../") else f"./{path}"
 
 
-def is_schema(file: Path) -> bool:
+def is_json_schema_file(file: Path) -> bool:
     """Return whether a file is a JSON object with a `$schema` key."""
     try:
         document = json.loads(file.read_bytes())

@@ -22,7 +22,7 @@ from chartgen.values.source import Source
 _UNEQUAL = object()
 
 
-def tidy_text(
+def tidy_values_text(
     text: str,
     name: str,
     below: Sequence[Source] = (),
@@ -65,7 +65,7 @@ def tidy_text(
     if ordered and (sorted_text := _sort_sections(new_text)) != new_text:
         new_text = sorted_text
         changes.append(Finding("equals-default", "sorted the sections in schema order"))
-    return new_text, changes, (*fix.check_text(new_text, name, below), *summarize_kept_defaults(pinned, since))
+    return new_text, changes, (*fix.check_values_text(new_text, name, below), *summarize_kept_defaults(pinned, since))
 
 
 def _find_pinned_defaults(

@@ -21,7 +21,7 @@ def describe_upgrade_steps(user: Mapping[str, Any], since: str) -> Iterator[Find
     `user` holds the values before their conversion.
     """
     image = tree.get_value(user, ("server", "image")) or tree.get_value(user, ("global", "image"))
-    path = upgrades.find_upgrade_path(since, enterprise=image_versions.is_enterprise(str(image)))
+    path = upgrades.find_upgrade_path(since, enterprise=image_versions.is_enterprise_image(str(image)))
     for number, (old, new) in enumerate(pairwise([since, *path]), 1):
         step = f"step {number} of {len(path)} (chart {old} → {new})"
         changes = [*_iter_key_changes(user, old, new), *((text, "") for text in _iter_default_changes(user, old, new))]
@@ -33,14 +33,14 @@ def _iter_key_changes(user: Mapping[str, Any], old: str, new: str) -> Iterator[t
     """Yield a message and a hint for each of the user's keys that only one of two chart versions reads."""
     old_pin, new_pin = chart_pin.resolve_pin(old), chart_pin.resolve_pin(new)
     reported: set[KeyPath] = set()
-    for path, _ in tree.walk(user):
+    for path, _ in tree.walk_tree(user):
         key = keys.get_table_path(path)
         if reported.intersection(tree.iter_ancestors(path)):
             continue
-        if old_pin.reads(key) and not keys.is_in_chart(path, new_pin):
+        if old_pin.reads(key) and not keys.is_key_in_chart(path, new_pin):
             reported.add(path)
             yield f"{format_path(path)} will no longer be read", keys.describe_replacement(key, new_pin)
-        elif new_pin.reads(key) and not keys.is_in_chart(path, old_pin):
+        elif new_pin.reads(key) and not keys.is_key_in_chart(path, old_pin):
             reported.add(path)
             yield (
                 f"{format_path(path)} will take effect",
@@ -53,7 +53,7 @@ def _iter_default_changes(user: Mapping[str, Any], old: str, new: str) -> Iterat
     before, after = (merging.apply_defaults(user, chart_versions.get_default((), version)) for version in (old, new))
     for key in changed_defaults.list_non_image_keys():
         is_shared = chart_versions.has_key(key, old) and chart_versions.has_key(key, new)
-        if not is_shared or not chart_versions.is_in_use(key, before):
+        if not is_shared or not chart_versions.is_key_in_use(key, before):
             continue
         if not tree.is_identical(chart_versions.resolve_value(key, before), chart_versions.resolve_value(key, after)):
             yield f"the default of {format_path(key)} will change{_describe_default_change(key, old, new)}"

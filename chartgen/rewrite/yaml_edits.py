@@ -50,7 +50,7 @@ def _replace_in_place(text: str, fixes: Iterable[Fix]) -> str:
                 (
                     value.start_mark.index,
                     find_value_end(text, key, value),
-                    _replace_scalar_text(text, value, format_inline(fix.to)),
+                    _replace_scalar_text(text, value, format_inline_yaml(fix.to)),
                 )
             )
         else:
@@ -79,7 +79,7 @@ def _apply_structural_fix(text: str, fix: Fix) -> str:
     if fix.action == "move":
         entries = [(fix.to, _extract_entry(text, fix.path, fix.to[-1]))]
     else:
-        entries = [(target, [f"{_format_scalar(target[-1])}: {format_inline(item)}\n"]) for target, item in fix.to]
+        entries = [(target, [f"{_format_scalar(target[-1])}: {format_inline_yaml(item)}\n"]) for target, item in fix.to]
     new_text = text
     for target, lines in entries:
         new_text = _insert_entry(new_text, target, lines, fix.path)
@@ -322,12 +322,12 @@ def _format_scalar(value: Any) -> str:
     return json.dumps(value, ensure_ascii=False)
 
 
-def format_inline(value: Any) -> str:
+def format_inline_yaml(value: Any) -> str:
     """Format a scalar or a list of scalars on one line."""
     return f"[{', '.join(map(_format_scalar, value))}]" if isinstance(value, list) else _format_scalar(value)
 
 
-def is_json(text: str) -> bool:
+def is_json_object(text: str) -> bool:
     """Return whether the text is a JSON object."""
     try:
         return isinstance(json.loads(text), dict)

@@ -86,7 +86,7 @@ class RuleResults(NamedTuple):
     invalid_paths: frozenset[KeyPath]
 
 
-def check(values: Section, facts: Facts, sources: Sequence[Source]) -> RuleResults:
+def run_all_rules(values: Section, facts: Facts, sources: Sequence[Source]) -> RuleResults:
     """Run all rules on the effective `values`.
 
     A rule that reads an invalid value is skipped, because its result would depend on that value.
@@ -96,7 +96,7 @@ def check(values: Section, facts: Facts, sources: Sequence[Source]) -> RuleResul
     invalid_paths: set[KeyPath] = set()
     for code in index_rules():
         try:
-            rule_findings, reads[code] = values.reads.track(partial(run_rule, code, values, facts, sources))
+            rule_findings, reads[code] = values.reads.track_reads(partial(run_rule, code, values, facts, sources))
             findings += rule_findings
         except InvalidValueError as skipped:
             invalid_paths.add(skipped.path)

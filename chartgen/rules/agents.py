@@ -15,7 +15,7 @@ from chartgen.rules.helpers import Values, get_value, has_agent_option, has_exte
 from chartgen.rules.plain_secrets import suggest_config_secret
 from chartgen.rules.rule import RuleFinding, rule, suggest_tls_prerequisites
 from chartgen.schema import templated
-from chartgen.schema.describe import format_nested
+from chartgen.schema.describe import format_nested_option
 from chartgen.schema.facts import Facts
 from chartgen.secrets.search import find_secrets
 
@@ -211,7 +211,7 @@ def renamed_agent_option(values: Values, facts: Facts) -> Iterator[RuleFinding]:
             yield RuleFinding(
                 f"agent option {_format_option_name(path)} was renamed",
                 (path,),
-                Hint(f"replace it with {format_nested(new_name.split('.'), value)}", [renamed]),
+                Hint(f"replace it with {format_nested_option(new_name.split('.'), value)}", [renamed]),
             )
         elif new_name is not None:
             yield RuleFinding(

@@ -209,7 +209,9 @@ def local_address_for_others(values: Values, facts: Facts) -> Iterator[RuleFindi
         ("ui.metrics.baseURL", has_no_sidecars and facts.ui and facts.ui_metrics, "the servers"),
     ):
         # the value is an address or a list of addresses
-        for address_path, address in tree.walk(get_value(values, path) if is_used else None, tuple(path.split("."))):
+        for address_path, address in tree.walk_tree(
+            get_value(values, path) if is_used else None, tuple(path.split("."))
+        ):
             if isinstance(address, str) and re.fullmatch(_LOCAL_ADDRESS, address.strip()):
                 hint = f"use an address that {clients} can reach"
                 yield RuleFinding(

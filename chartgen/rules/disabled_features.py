@@ -21,7 +21,7 @@ _INHERITED_FROM = {
 _UNGATED_SECTION = ("connectInject", "multiportServiceRegistration")
 
 
-def check(
+def check_disabled_features(
     user: Mapping[str, Any], effective: Mapping[str, Any], sources: Sequence[Source], reported: Collection[KeyPath]
 ) -> Iterator[Finding]:
     """Warn about each section whose values have no effect because `enabled` is not set.

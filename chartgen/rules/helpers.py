@@ -45,7 +45,7 @@ def iter_ingress_services(values: Values) -> Iterator[IngressService]:
         yield IngressService(path, gateway.get("name"), service_type, type_path, ports, ports_path)
 
 
-def filter_disabled(values: Values, *paths: str) -> list[str]:
+def list_disabled_paths(values: Values, *paths: str) -> list[str]:
     """Return the paths whose values are disabled or unset."""
     return [path for path in paths if not get_value(values, path)]
 

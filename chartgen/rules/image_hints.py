@@ -51,7 +51,7 @@ def suggest_vulnerability_fix(values: Values, key: str, cves: Collection[str]) -
         return suggest_images(values, [key])
     patch = image_versions.find_newest_patch(image)
     remaining = [cve for cve in cves if cve in image_versions.find_vulnerabilities(patch)]
-    use_patch = _make_image_hint({key: image_versions.replace_version(image, image_name.get_tag(patch))})
+    use_patch = _make_image_hint({key: image_versions.replace_image_version(image, image_name.get_tag(patch))})
     if not remaining:
         return use_patch.with_suffix(f", which fixes {'it' if len(cves) == 1 else 'all of them'}")
     if len(remaining) < len(cves):
@@ -134,5 +134,5 @@ def _make_image_hint(images: Mapping[str, str]) -> Hint:
     """Return a hint to set each key in `images` to the corresponding image."""
     edits = tuple(Edit(tuple(key.split(".")), image) for key, image in images.items())
     # for images of other publishers only the version is known, so there is no value to set
-    alternatives = [edits] if all(map(image_name.parse_reference, images.values())) else []
+    alternatives = [edits] if all(map(image_name.parse_image_reference, images.values())) else []
     return Hint(f"set {', '.join(map(str, edits))}", alternatives)

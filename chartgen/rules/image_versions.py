@@ -83,13 +83,13 @@ def infer_consul_version(image: str) -> MinorVersion:
     )
 
 
-def find_first_version(first_versions: Sequence[str], version: PatchVersion) -> PatchVersion:
+def select_threshold_version(first_versions: Sequence[str], version: PatchVersion) -> PatchVersion:
     """Return the entry of `first_versions` with the same minor version as `version`, or else the last entry."""
     numbers = [parse_version(first) for first in first_versions]
     return next((first for first in numbers if first[:2] == version[:2]), numbers[-1])
 
 
-def is_enterprise(image: str) -> bool:
+def is_enterprise_image(image: str) -> bool:
     """Return whether an image's name or tag identifies it as Consul Enterprise."""
     return (
         "ent" in re.split(r"[-+.]", image_name.get_tag(image))
@@ -109,7 +109,7 @@ def find_vulnerabilities(image: str) -> Mapping[str, Mapping[str, Any]]:
         if bundle.load_table("versions")["images"][vulnerability["image"]] is kind
         and parse_version(vulnerability["from"])
         <= version
-        < _find_fixed_version(vulnerability["fixed"], version, is_enterprise(image))
+        < _find_fixed_version(vulnerability["fixed"], version, is_enterprise_image(image))
     }
     return dict(sorted(vulnerabilities.items(), key=lambda row: -row[1].get("cvss", 0)))
 
@@ -118,7 +118,9 @@ def _find_fixed_version(
     fixed: Iterable[str], version: tuple[int, int, float], enterprise: bool
 ) -> tuple[int, int, float]:
     """Return the fixed release with the same minor version as `version`, or else the last fixed release."""
-    return find_first_version([release for release in fixed if enterprise or not release.endswith("-ent")], version)
+    return select_threshold_version(
+        [release for release in fixed if enterprise or not release.endswith("-ent")], version
+    )
 
 
 def get_default_image(kind: Mapping[str, Any]) -> str:
@@ -139,7 +141,7 @@ def find_newest_patch(image: str) -> str:
         if vulnerability["image"] == kind
         for fix in vulnerability["fixed"]
     ]
-    known = [fix for fix in known if is_enterprise(image) or not fix.endswith("-ent")]
+    known = [fix for fix in known if is_enterprise_image(image) or not fix.endswith("-ent")]
     if release in consul_versions.load_supported_versions():
         with consul_versions.use_consul_version(release):
             known.append(image_name.get_tag(get_default_image(kind_entry)))
@@ -147,13 +149,13 @@ def find_newest_patch(image: str) -> str:
         (tag, *(version for version in known if parse_minor_version(version) == parse_minor_version(tag))),
         key=parse_version,
     )
-    name = "consul-enterprise" if is_enterprise(image) else kind_entry["names"][0]
+    name = "consul-enterprise" if is_enterprise_image(image) else kind_entry["names"][0]
     return f"hashicorp/{name}:{re.split('[-+_]', newest.removeprefix('v'))[0]}"
 
 
 def find_enterprise_fix(image: str, cves: Iterable[str]) -> str:
     """Return the Enterprise patch version that fixes all `cves` in a Community Edition image, or ""."""
-    if find_image_kind_name(image) != "consul" or is_enterprise(image):
+    if find_image_kind_name(image) != "consul" or is_enterprise_image(image):
         return ""
     patch = find_newest_patch(f"hashicorp/consul-enterprise:{image_name.get_tag(image)}")
     return "" if find_vulnerabilities(patch).keys() & set(cves) else image_name.get_tag(patch)
@@ -165,12 +167,12 @@ def recommend_image(image: str, release: str) -> str:
     assert kind is not None
     with consul_versions.use_consul_version(release):
         version = image_name.get_tag(get_default_image(kind))
-    if is_enterprise(image):
+    if is_enterprise_image(image):
         version = image_name.get_tag(find_newest_patch(f"hashicorp/consul-enterprise:{version}"))
-    return replace_version(image, version)
+    return replace_image_version(image, version)
 
 
-def replace_version(image: str, version: str) -> str:
+def replace_image_version(image: str, version: str) -> str:
     """Return `image` with its version replaced, keeping its variant and following any repository rename.
 
     If no such image is known to exist, as with the tags of other publishers, describe the version in words.

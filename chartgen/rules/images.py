@@ -26,7 +26,7 @@ def image_without_version(values: Values, facts: Facts) -> Iterator[RuleFinding]
     images: list[tuple[str | KeyPath, Any]] = [(path, get_value(values, path)) for path in IMAGE_KEYS]
     for path, image in (*images, *_iter_extra_container_images(values)):
         is_default = isinstance(path, str) and image == get_value(schema.load_defaults(), path)
-        reference = image_name.parse_reference(image) if isinstance(image, str) and not is_default else None
+        reference = image_name.parse_image_reference(image) if isinstance(image, str) and not is_default else None
         if reference is None or reference.digest:
             continue
         dotted_path = path if isinstance(path, str) else format_path(path)
@@ -197,7 +197,7 @@ def injector_of_newer_release(values: Values, facts: Facts) -> Iterator[RuleFind
 def _is_enterprise_server(values: Values) -> bool | None:
     """Return whether the servers run Consul Enterprise, or None if the image name does not show the edition."""
     image = str(values["server"]["image"] or values["global"]["image"])
-    if image_versions.is_enterprise(image):
+    if image_versions.is_enterprise_image(image):
         return True
     official = ("consul", "hashicorp/consul", "docker.io/hashicorp/consul")
     return False if image.partition("@")[0].partition(":")[0] in official and image_name.get_tag(image) else None

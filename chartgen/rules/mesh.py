@@ -7,7 +7,7 @@ from typing import Any
 from chartgen import bundle, schema
 from chartgen.findings import Hint, KeyPath
 from chartgen.findings.hints import combine_hints, enable, remove, set_to, set_to_user_choice
-from chartgen.rules.helpers import Values, filter_disabled, get_value, iter_gateways, iter_ingress_services, to_int
+from chartgen.rules.helpers import Values, get_value, iter_gateways, iter_ingress_services, list_disabled_paths, to_int
 from chartgen.rules.rule import RuleFinding, report_missing_dependency, rule
 from chartgen.schema import consul_versions
 from chartgen.schema.facts import Facts
@@ -290,7 +290,7 @@ def hide_hostname_without_metrics(values: Values, facts: Facts) -> Iterator[Rule
 
 def _suggest_agent_metrics(values: Values) -> Hint:
     """Return a hint to enable the values that agent metrics require."""
-    return enable(*filter_disabled(values, "global.metrics.enabled", "global.metrics.enableAgentMetrics"))
+    return enable(*list_disabled_paths(values, "global.metrics.enabled", "global.metrics.enableAgentMetrics"))
 
 
 @rule("warning")

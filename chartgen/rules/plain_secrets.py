@@ -28,7 +28,7 @@ _SECRET_REFERENCES = (
 )
 
 
-def check_values(merged: MergedValues, reported: Collection[KeyPath]) -> Iterator[Finding]:
+def check_values_for_secrets(merged: MergedValues, reported: Collection[KeyPath]) -> Iterator[Finding]:
     """Report plain-text secrets and redacted values. Secrets at the `reported` paths are skipped."""
     for path, secrets in _group_secrets_by_path(merged.user).items():
         if path not in reported:
@@ -40,13 +40,13 @@ def check_values(merged: MergedValues, reported: Collection[KeyPath]) -> Iterato
                 spans=values.find_key_spans(path, merged.sources),
                 hint=_suggest_moving_secret(merged.user, path),
             )
-    for path, value in tree.walk(merged.user):
+    for path, value in tree.walk_tree(merged.user):
         if is_redacted(value):
             message = f"{format_path(path)} contains a placeholder from chartgen's output instead of the secret"
             yield Finding("redacted-value", message, path=path, spans=values.find_key_spans(path, merged.sources))
 
 
-def check_patches(patches: Source) -> Iterator[Finding]:
+def check_patches_for_secrets(patches: Source) -> Iterator[Finding]:
     """Yield a warning for each secret in a patches file."""
     for path in _group_secrets_by_path(patches.data):
         if str(path[-1]).endswith(".crt"):

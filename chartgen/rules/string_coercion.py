@@ -14,7 +14,7 @@ from chartgen.values.source import Source
 _STRING_MAPS = ("extraEnvironmentVars", "nodeMeta")
 
 
-def check(user: Mapping[str, Any], sources: Sequence[Source]) -> Iterator[Finding]:
+def check_string_coercion(user: Mapping[str, Any], sources: Sequence[Source]) -> Iterator[Finding]:
     """Warn about numbers and booleans whose spelling changes when Helm converts them to strings."""
     for path, value in _iter_coerced_values(user):
         spans = values.find_value_spans(path, sources)
@@ -29,7 +29,7 @@ def check(user: Mapping[str, Any], sources: Sequence[Source]) -> Iterator[Findin
 
 def _iter_coerced_values(user: Mapping[str, Any]) -> Iterator[tuple[KeyPath, Any]]:
     """Yield (path, value) for each number or boolean in `extraEnvironmentVars` and `nodeMeta`."""
-    for path, value in tree.walk(user, into_lists=False):
+    for path, value in tree.walk_tree(user, into_lists=False):
         is_number = isinstance(value, (bool, int, float))
         if is_number and len(path) > 1 and path[-2] in _STRING_MAPS and nodes.find_node(path[:-1]) is not None:
             yield path, value

@@ -178,11 +178,13 @@ def create_values_view(
 @consul_versions.cache_per_version
 def index_defaults() -> dict[KeyPath, Any]:
     """Return the default of every value and section, by path."""
-    return {path: default for path, default in tree.walk(load_defaults(), into_lists=False) if path}
+    return {path: default for path, default in tree.walk_tree(load_defaults(), into_lists=False) if path}
 
 
 def find_nulled_defaults(user: Mapping[str, Any]) -> list[KeyPath]:
     """Return the paths whose defaults the user removes with null."""
     return [
-        path for path, value in tree.walk(user) if value is None and tree.get_value(load_defaults(), path) is not None
+        path
+        for path, value in tree.walk_tree(user)
+        if value is None and tree.get_value(load_defaults(), path) is not None
     ]

@@ -36,7 +36,9 @@ class ChartPin(NamedTuple):
         if self.resolution == "unknown":
             return None
         first_patch = next(
-            v for v in chart_versions.list_versions() if _parse_minor_version(v) == _parse_minor_version(self.version)
+            v
+            for v in chart_versions.list_chart_versions()
+            if _parse_minor_version(v) == _parse_minor_version(self.version)
         )
         return consul_versions.find_minor_version(chart_versions.get_consul_version(first_patch))
 
@@ -66,10 +68,10 @@ class ChartPin(NamedTuple):
 
 def resolve_pin(text: str) -> ChartPin:
     """Resolve an exact version or a range. As in Helm, a range selects the highest match, and "" matches all."""
-    text, versions = text.strip() or "*", chart_versions.list_versions()
+    text, versions = text.strip() or "*", chart_versions.list_chart_versions()
     if exact := _EXACT_VERSION.fullmatch(text):
         return _resolve_exact_version(exact[1], exact[2] or "")
-    if not version_ranges.is_range(text):
+    if not version_ranges.is_version_range(text):
         return ChartPin(text, "unknown", versions[-1], versions)
     if matches := version_ranges.filter_versions(text, versions):
         return ChartPin(text, "range", matches[-1], (matches[-1],))
@@ -81,12 +83,12 @@ def resolve_pin(text: str) -> ChartPin:
 
 def _resolve_exact_version(release: str, prerelease: str) -> ChartPin:
     """Resolve an exact chart version, falling back to the nearest recorded version."""
-    text, versions, number = release + prerelease, chart_versions.list_versions(), parse_version_number(release)
+    text, versions, number = release + prerelease, chart_versions.list_chart_versions(), parse_version_number(release)
     if text in versions:
         return ChartPin(text, "exact", text, (text,))
     if number > parse_version_number(versions[-1]):
         return ChartPin(text, "newer", versions[-1], versions[-1:])
-    nearest = chart_versions.find_version(release)
+    nearest = chart_versions.find_recorded_version(release)
     if nearest is None:
         return ChartPin(text, "unknown", versions[-1], versions)
     earlier = [version for version in versions if parse_version_number(version) < number]

@@ -32,12 +32,12 @@ _INHERITS_FROM: Mapping[KeyPath, KeyPath] = {
 
 
 @cache
-def list_versions() -> tuple[str, ...]:
+def list_chart_versions() -> tuple[str, ...]:
     """Return all recorded chart versions, lowest first."""
     return tuple(bundle.load_table("chart_versions")["consul"])
 
 
-def find_version(text: str) -> str | None:
+def find_recorded_version(text: str) -> str | None:
     """Return the recorded version for a version such as `1.6.3`, or None if no chart has that minor version.
 
     A patch version that is not recorded resolves to the one before it, or else to the first of its minor version.
@@ -47,7 +47,7 @@ def find_version(text: str) -> str | None:
         return None
     wanted = consul_versions.parse_version_number(match[1])
     patches = [
-        version for version in list_versions() if consul_versions.parse_version_number(version)[:2] == wanted[:2]
+        version for version in list_chart_versions() if consul_versions.parse_version_number(version)[:2] == wanted[:2]
     ]
     earlier = [version for version in patches if consul_versions.parse_version_number(version) <= wanted]
     return earlier[-1] if earlier else next(iter(patches), None)
@@ -55,7 +55,7 @@ def find_version(text: str) -> str | None:
 
 def get_next_version(version: str) -> str:
     """Return the next recorded chart version. `version` must not be the latest."""
-    return list_versions()[list_versions().index(version) + 1]
+    return list_chart_versions()[list_chart_versions().index(version) + 1]
 
 
 def get_consul_version(version: str) -> str:
@@ -80,7 +80,7 @@ def reads_key(path: KeyPath, version: str) -> bool:
 
 def list_versions_reading_key(path: KeyPath) -> list[str]:
     """Return the chart versions that read a key, lowest first."""
-    return [version for version in list_versions() if reads_key(path, version)]
+    return [version for version in list_chart_versions() if reads_key(path, version)]
 
 
 def list_keys(section: KeyPath) -> list[str]:
@@ -127,7 +127,7 @@ def list_affected_versions(path: KeyPath, value: Any, key: KeyPath, since: str |
     ]
 
 
-def is_in_use(key: KeyPath, effective: Mapping[str, Any]) -> bool:
+def is_key_in_use(key: KeyPath, effective: Mapping[str, Any]) -> bool:
     """Return whether all components and features that a key belongs to are enabled."""
     toggles = [(*section, "enabled") for section in tree.iter_ancestors(key[:-1]) if section != ("global",)]
     if "consulNamespaces" in key:
@@ -150,7 +150,7 @@ def resolve_value(key: KeyPath, effective: Mapping[str, Any]) -> Any:
 @cache
 def _load_key_history(path: KeyPath, table: str = "defaults") -> Mapping[str, Any]:
     """Return a key's entry in `table`, by chart version. In the defaults table, a map is recorded as `{}`."""
-    versions = list_versions()
+    versions = list_chart_versions()
     # a key with a dot is not the nested key of the same spelling
     name = "" if any("." in str(key) for key in path) else ".".join(map(str, path))
     return {

@@ -95,7 +95,7 @@ def is_version_explicit() -> bool:
     return _is_explicit.get()
 
 
-def is_at_least(version: str) -> bool:
+def is_consul_at_least(version: str) -> bool:
     """Return whether the current Consul version is `version` or newer."""
     return get_current_version().sort_key >= parse_version_number(version)
 

@@ -40,7 +40,7 @@ def format_value(value: Any) -> str:
     return text if len(text) <= 80 else text[:77] + "..."
 
 
-def format_nested(path: Sequence[str | int], value: Any = None) -> str:
+def format_nested_option(path: Sequence[str | int], value: Any = None) -> str:
     """Format an agent option as nested JSON. Only a boolean is shown, because other values may be secret."""
     text = json.dumps(value) if isinstance(value, bool) else "…"
     for key in reversed(path):

@@ -58,7 +58,7 @@ class Facts:
     def memoize(self, function: Callable[["Facts"], T]) -> T:
         """Return the cached result of `function`, and add the paths that it read to the caller's reads."""
         if function not in self._facts:
-            self._facts[function] = self.values.reads.track(lambda: function(self))
+            self._facts[function] = self.values.reads.track_reads(lambda: function(self))
         value: T
         value, read_paths = self._facts[function]
         self.values.reads.paths |= read_paths
@@ -96,7 +96,7 @@ class Facts:
     @fact
     def dual_stack(self) -> Any:
         """Whether pods also listen on IPv6, which requires Consul 2.0. May be an install-time value."""
-        return consul_versions.is_at_least("2.0") and self.values["global"]["dualStack"]["enabled"]
+        return consul_versions.is_consul_at_least("2.0") and self.values["global"]["dualStack"]["enabled"]
 
     @fact
     def expose_servers(self) -> bool:

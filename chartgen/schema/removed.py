@@ -342,14 +342,14 @@ def is_affected_by_other_files(path: KeyPath, set_elsewhere: Collection[KeyPath]
     return any(paths_overlap(other, path) or other in enabled_paths for other in set_elsewhere)
 
 
-def restrict_fix(finding: Finding, effective: Mapping[str, Any], since: str | None = None) -> Finding:
+def drop_unsafe_fix(finding: Finding, effective: Mapping[str, Any], since: str | None = None) -> Finding:
     """Drop a finding's fix if it would change the output of any official chart from version `since` on.
 
     A fix converts a removed value for the current chart, but the values may still be deployed with an older chart.
     If that chart needs the value, the hint says so.
     """
     if finding.parts:
-        return replace(finding, parts=tuple(restrict_fix(part, effective, since) for part in finding.parts))
+        return replace(finding, parts=tuple(drop_unsafe_fix(part, effective, since) for part in finding.parts))
     if needed := [*_find_removals_still_in_use(finding.path, effective, since)]:
         last = max((removal.last for removal in needed), key=consul_versions.parse_version_number)
         text = f"keep it for chart {last} or earlier; for later charts, {finding.hint}"

@@ -7,12 +7,12 @@ from functools import cache
 _DISTANCE_LIMITS = ((8, 1), (12, 2), (1_000_000, 3))
 
 
-def find_closest(name: str, names: Sequence[str]) -> str:
+def find_closest_name(name: str, names: Sequence[str]) -> str:
     """Return the most similar name, or "" if none is similar."""
-    return next((candidate for _, candidate in find_similar(name, names)), "")
+    return next((candidate for _, candidate in find_similar_names(name, names)), "")
 
 
-def find_similar(name: str, names: Iterable[str]) -> list[tuple[int, str]]:
+def find_similar_names(name: str, names: Iterable[str]) -> list[tuple[int, str]]:
     """Return (edit distance, name) for each similar name, nearest first. Longer names allow a larger distance."""
     matches = [
         (distance, abs(len(candidate) - len(name)), candidate)

@@ -57,7 +57,7 @@ def _create_context(
     )
 
 
-def try_expand(text: str, data: HelmContext) -> Expansion | None:
+def try_expand_template(text: str, data: HelmContext) -> Expansion | None:
     """Render the templates in a string; return None if only Helm can evaluate them or if Helm would fail."""
     try:
         return expand_template(parse_template(text), data)
@@ -65,15 +65,15 @@ def try_expand(text: str, data: HelmContext) -> Expansion | None:
         return None
 
 
-def try_render(text: str, data: HelmContext) -> str | None:
+def try_render_template(text: str, data: HelmContext) -> str | None:
     """Return the rendered string, or None if only Helm can render it. Embedded YAML may differ in formatting."""
-    expansion = try_expand(text, data)
+    expansion = try_expand_template(text, data)
     return expansion.text if expansion is not None else None
 
 
 def is_unindented_block(values: Mapping[str, Any], text: str) -> bool:
     """Return whether the rendered string is unindented block YAML that can be appended to other entries as is."""
-    expanded_text = try_render(text, create_install_context(values, "consul", "consul")) or ""
+    expanded_text = try_render_template(text, create_install_context(values, "consul", "consul")) or ""
     first_line = next((line for line in expanded_text.splitlines() if line.strip()), " ")
     return not first_line.startswith((" ", "\t", "{", "["))
 

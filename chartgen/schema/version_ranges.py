@@ -11,7 +11,7 @@ _COMPARISON = re.compile(rf"(!=|>=|=>|<=|=<|~>|[=<>~^]|)\s*({_VERSION})")
 _HYPHEN_RANGE = re.compile(rf"({_VERSION})\s+-\s+({_VERSION})")
 
 
-def is_range(text: str) -> bool:
+def is_version_range(text: str) -> bool:
     """Return whether a string is a valid range. An exact version counts as a range."""
     return all(
         comparisons and all(map(_COMPARISON.fullmatch, comparisons)) for comparisons in _split_alternatives(text)

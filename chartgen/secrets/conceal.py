@@ -11,8 +11,8 @@ from contextlib import suppress
 from typing import Any
 
 from chartgen.findings import KeyPath
-from chartgen.secrets.policy import is_free_form, is_publishable
-from chartgen.secrets.redact import describe_length, redact
+from chartgen.secrets.policy import is_free_form_path, is_publishable
+from chartgen.secrets.redact import format_redacted_length, redact_data
 from chartgen.secrets.search import get_entry_names
 
 # a line of JSON, YAML, a script or a diff of them: punctuation around an optional name and a value
@@ -22,17 +22,17 @@ _LINE = re.compile(
 _LINE_END = " \t\"',\\{}[]|⋯"
 
 
-def conceal(data: Any, keys: KeyPath = ()) -> Any:
+def redact_for_publishing(data: Any, keys: KeyPath = ()) -> Any:
     """Redact the secrets in data, and every free-form value (such as an environment variable) that may be secret."""
-    return _redact_free_form(redact(data, keys), keys)
+    return _redact_free_form(redact_data(data, keys), keys)
 
 
-def has_free_form(data: Any, keys: KeyPath) -> bool:
+def has_unpublishable_value(data: Any, keys: KeyPath) -> bool:
     """Return whether data has a free-form value, such as an environment variable, that must not be published."""
     return bool(_redact_free_form(data, keys) != data)
 
 
-def conceal_line(line: str, keys: KeyPath) -> str:
+def redact_free_form_line(line: str, keys: KeyPath) -> str:
     """Replace the value in a line of free-form text with its length, unless it is known to be harmless."""
     match = _LINE.match(line)
     if match is None:
@@ -40,7 +40,7 @@ def conceal_line(line: str, keys: KeyPath) -> str:
     value = match["value"].rstrip(_LINE_END)
     if is_publishable((*keys, match["name"]) if match["name"] else keys, value):
         return line
-    return match["start"] + describe_length(len(value)) + match["value"][len(value) :]
+    return match["start"] + format_redacted_length(len(value)) + match["value"][len(value) :]
 
 
 def _redact_free_form(node: Any, keys: KeyPath) -> Any:
@@ -49,7 +49,7 @@ def _redact_free_form(node: Any, keys: KeyPath) -> Any:
         return {key: _redact_free_form(item, (*keys, *get_entry_names(node, key))) for key, item in node.items()}
     if isinstance(node, list):
         return [_redact_free_form(item, keys) for item in node]
-    if node is None or not is_free_form(keys) or is_publishable(keys, str(node)):
+    if node is None or not is_free_form_path(keys) or is_publishable(keys, str(node)):
         return node
     if str(node).lstrip().startswith("{"):
         with suppress(ValueError):
@@ -57,5 +57,5 @@ def _redact_free_form(node: Any, keys: KeyPath) -> Any:
             concealed = _redact_free_form(parsed, keys)
             return node if concealed == parsed else json.dumps(concealed, ensure_ascii=False)
     if "\n" in str(node).strip() or keys[-1] in ("args", "command"):
-        return "\n".join(conceal_line(line, keys) for line in str(node).split("\n"))
-    return describe_length(len(str(node)))
+        return "\n".join(redact_free_form_line(line, keys) for line in str(node).split("\n"))
+    return format_redacted_length(len(str(node)))

@@ -14,7 +14,7 @@ from typing import Any
 
 from chartgen.findings import Finding, Hint, Span
 from chartgen.secrets.policy import MASK
-from chartgen.secrets.redact import describe_length, redact_text
+from chartgen.secrets.redact import format_redacted_length, redact_text
 from chartgen.secrets.search import Secret, find_secrets, get_entry_names
 
 # A shorter secret could be an ordinary word, so it is only removed from findings about its own key or line.
@@ -64,7 +64,7 @@ def collapse_masks(span: Span) -> Span:
     """Return a copy of a span for display, with each masked secret in its line replaced by the secret's length."""
     text, column, end_column = span.text, span.column, span.end_column
     for mask in reversed([*re.finditer(f"{MASK}+", text)]):
-        length = describe_length(len(mask[0]))
+        length = format_redacted_length(len(mask[0]))
         text, growth = text[: mask.start()] + length + text[mask.end() :], len(length) - len(mask[0])
         column = column + growth if column > mask.end() else min(column, mask.start() + 1)
         if end_column > mask.start() + 1:
@@ -123,7 +123,7 @@ def _redact_fields(finding: Finding, secrets: Sequence[str]) -> Finding:
     """Return a finding with the secrets redacted from its message, path, source lines, values and hint."""
 
     def redact_known(text: str) -> str:
-        return _redact_secrets(text, secrets, describe_length)
+        return _redact_secrets(text, secrets, format_redacted_length)
 
     def mask_line(line: str) -> str:
         return _redact_secrets(line, secrets, lambda length: MASK * length)

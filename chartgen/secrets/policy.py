@@ -82,7 +82,7 @@ _PUBLISHABLE_NAME = (
 _PUBLISHABLE_VALUE = rf"(?i:true|false|null)?|-?\d{{1,5}}(?:ms|[smh])?|{REDACTED}|\d+ more lines"
 
 
-def is_free_form(keys: Sequence[str | int]) -> bool:
+def is_free_form_path(keys: Sequence[str | int]) -> bool:
     """Return whether a key path is inside a value with arbitrary content, such as `env`, `command` or `extraConfig`."""
     return any(re.fullmatch(_FREE_FORM_KEY, str(key)) for key in keys)
 

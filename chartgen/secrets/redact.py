@@ -10,7 +10,7 @@ from chartgen.secrets.policy import REDACTED
 from chartgen.secrets.search import Secret, find_secrets
 
 
-def describe_length(length: int, *, changed: bool = False) -> str:
+def format_redacted_length(length: int, *, changed: bool = False) -> str:
     """Return the replacement text for a secret of this length, such as `(36 characters)`."""
     return f"({length} character{'s' * (length != 1)}{', changed' * changed})"
 
@@ -20,17 +20,17 @@ def is_redacted(value: Any) -> bool:
     return isinstance(value, str) and re.search(REDACTED, value) is not None
 
 
-def redact(data: Any, keys: KeyPath = ()) -> Any:
+def redact_data(data: Any, keys: KeyPath = ()) -> Any:
     """Return data or text with its secrets redacted. `keys` is the key path of `data`, which can make it secret."""
     return _replace_secrets(data, find_secrets(data, keys), _format_redacted_secret)
 
 
 def redact_text(text: str) -> str:
     """Redact the secrets in text, such as a command-line argument or another program's error message."""
-    return str(redact(text))
+    return str(redact_data(text))
 
 
-def redact_words(message: str, words: Iterable[str]) -> str:
+def redact_quoted_arguments(message: str, words: Iterable[str]) -> str:
     """Redact the secrets in each of `words`, such as command-line arguments, wherever the message quotes them."""
     for word in words:
         message = message.replace(word, redact_text(word)).replace(repr(word), repr(redact_text(word)))
@@ -50,7 +50,9 @@ def redact_change(old: Any, new: Any, keys: KeyPath = ()) -> tuple[Any, Any]:
 
     def format_new_secret(secret: Secret) -> str:
         path, name, text, _ = secret
-        return describe_length(len(text), changed=(path, name, text) not in kept and (path, name, len(text)) in lengths)
+        return format_redacted_length(
+            len(text), changed=(path, name, text) not in kept and (path, name, len(text)) in lengths
+        )
 
     return _replace_secrets(old, before, _format_redacted_secret), _replace_secrets(
         new, find_secrets(new, keys), format_new_secret
@@ -58,12 +60,12 @@ def redact_change(old: Any, new: Any, keys: KeyPath = ()) -> tuple[Any, Any]:
 
 
 def _format_redacted_secret(secret: Secret) -> str:
-    return describe_length(len(secret.text))
+    return format_redacted_length(len(secret.text))
 
 
 def _format_redacted_lines(secret: Secret) -> str:
     """Return a secret with the content of each line replaced by its length."""
-    return re.sub(r"\S(?:.*\S)?", lambda line: describe_length(len(line[0])), secret.text)
+    return re.sub(r"\S(?:.*\S)?", lambda line: format_redacted_length(len(line[0])), secret.text)
 
 
 def _replace_secrets(data: Any, secrets: Iterable[Secret], describe: Callable[[Secret], str]) -> Any:

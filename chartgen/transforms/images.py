@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 from chartgen import values
 from chartgen.findings import Finding, KeyPath, Rejected, Span
 from chartgen.kubernetes import images
-from chartgen.kubernetes.image_name import parse_reference
+from chartgen.kubernetes.image_name import parse_image_reference
 from chartgen.kubernetes.images import ImageOccurrence
 from chartgen.render.document import ChangedField, Document
 from chartgen.schema import suggest
@@ -74,7 +74,7 @@ def validate_mirror(text: str) -> str:
     bare = text.rstrip("/")
     if "://" in bare:
         raise ValueError(f"specify the registry without {bare.partition('://')[0]}://")
-    parts = parse_reference(f"{bare}/a")
+    parts = parse_image_reference(f"{bare}/a")
     if not bare or parts is None or parts.tag or not parts.registry:
         raise ValueError(
             "expected a host with a dot or port, and an optional path, such as registry.example.com/mirror"
@@ -89,7 +89,7 @@ def read_digests(path: str) -> DigestsFile:
     digests: dict[_ImageKey, tuple[str, str]] = {}
     errors: list[Finding] = []
     for key, digest in parsed.data.items():
-        parts = parse_reference(key)
+        parts = parse_image_reference(key)
         if parts is None or parts.digest:
             errors.append(
                 create_input_error(
@@ -125,7 +125,7 @@ class _ImageRenamer:
         known_name = self.renaming.known.get(image)
         if known_name is not None:
             return known_name
-        host, parts = self.renaming.mirror, parse_reference(image)
+        host, parts = self.renaming.mirror, parse_image_reference(image)
         if not host or parts is None or image.startswith(f"{host}/"):
             return image
         registry, _, path = host.partition("/")
@@ -135,14 +135,16 @@ class _ImageRenamer:
 
     def apply_digest(self, image: str, original: str) -> str:
         """Return the image with its digest. The digests file may list it under its `original` or its mirrored name."""
-        parts, entry = parse_reference(image), self.find_digest(original, image)
+        parts, entry = parse_image_reference(image), self.find_digest(original, image)
         return str(parts._replace(digest=entry[0])) if parts and entry and not parts.digest else image
 
     def find_digest(self, *names: str) -> tuple[str, str] | None:
         """Return the (digest, key) entry for the first of `names` listed in the digests file, or None."""
         listed = self.renaming.digests.entries if self.renaming.digests is not None else {}
         known = (
-            listed.get((*parts.qualified_name, parts.tag)) for parts in map(parse_reference, names) if parts is not None
+            listed.get((*parts.qualified_name, parts.tag))
+            for parts in map(parse_image_reference, names)
+            if parts is not None
         )
         return next(filter(None, known), None)
 
@@ -151,7 +153,7 @@ class _ImageRenamer:
         entry, digests = self.find_digest(image, self.apply_mirror(image)), self.renaming.digests
         return digests.source.spans[(entry[1],)] if entry and digests else None
 
-    def rename(self, image: str) -> str:
+    def rename_and_record(self, image: str) -> str:
         """Return and record an image's new name. A name that depends on install-time values is unchanged."""
         if PLACEHOLDER_START in image:
             return image
@@ -161,7 +163,7 @@ class _ImageRenamer:
         return new_name
 
 
-def rewrite_in_values(effective: Mapping[str, Any], renaming: ImageRewrite) -> tuple[Source, ...]:
+def rewrite_images_in_values(effective: Mapping[str, Any], renaming: ImageRewrite) -> tuple[Source, ...]:
     """Return the renamed images in the effective values, as sources that override all others.
 
     A mirrored name is attributed to the flag, and a pinned name to its line in the digests file.
@@ -183,7 +185,7 @@ def rewrite_in_values(effective: Mapping[str, Any], renaming: ImageRewrite) -> t
     return tuple(source for source in sources if source.edits)
 
 
-def map_original_names(before: Mapping[str, Any], after: Mapping[str, Any]) -> dict[str, tuple[str, ...]]:
+def map_original_image_names(before: Mapping[str, Any], after: Mapping[str, Any]) -> dict[str, tuple[str, ...]]:
     """Map the new name of each image that was renamed in the values to its old names."""
     names: dict[str, set[str]] = {}
     for new, old in zip(images.find_images(after), images.find_images(before), strict=True):
@@ -192,7 +194,7 @@ def map_original_names(before: Mapping[str, Any], after: Mapping[str, Any]) -> d
     return {new: tuple(sorted(old)) for new, old in names.items()}
 
 
-def rewrite_in_documents(
+def rewrite_images_in_documents(
     documents: Sequence[Document], renaming: ImageRewrite, old: Mapping[str, Sequence[str]], sources: Sequence[Source]
 ) -> ImageRewriteResult:
     """Rename the images in rendered objects. `old` maps the names already rewritten in the values to their old names.
@@ -206,7 +208,7 @@ def rewrite_in_documents(
     new_documents: list[Document] = []
     objects_by_image: dict[str, list[str]] = {}
     for document in documents:
-        data = images.replace_images(document.head, lambda use: renamer.rename(use.image))
+        data = images.replace_images(document.head, lambda use: renamer.rename_and_record(use.image))
         marks: list[ChangedField] = []
         for use in images.find_images(data):
             if use.image in renamer.original_names:
@@ -240,7 +242,7 @@ def _attribute_rename(renamer: _ImageRenamer, old: str, new: str) -> tuple[str, 
 
 def format_rewrite_flags(old: str, new: str, flags: Sequence[str]) -> str:
     """Format the `chartgen build` flags that gave an image its new name, with their arguments."""
-    before, after = parse_reference(old), parse_reference(new)
+    before, after = parse_image_reference(old), parse_image_reference(new)
     pinned = before is not None and after is not None and bool(after.digest) and not before.digest
     moved = before is None or after is None or before._replace(digest="") != after._replace(digest="")
     arguments = dict(zip(flags[::2], flags[1::2], strict=False))
@@ -272,13 +274,13 @@ def _check_renamed_images(
             text = f"{PLACEHOLDER.sub('…', image)} in {objects[0]}"
             yield Finding("image-not-renamed", message, path=value_path, spans=spans, found=text)
             continue
-        repositories = {parts.qualified_name if (parts := parse_reference(name)) else name for name in old}
+        repositories = {parts.qualified_name if (parts := parse_image_reference(name)) else name for name in old}
         if renamer.renaming.mirror and len(repositories) > 1:
             message = f"{' and '.join(old)} map to the same repository in {renamer.renaming.mirror}"
             yield Finding("mirror-clash", message, path=value_path, spans=spans, found=image)
         if digests is None:
             continue
-        parts = parse_reference(image)
+        parts = parse_image_reference(image)
         entry = renamer.find_digest(original, image)
         if entry is not None and parts is not None and parts.digest != entry[0]:
             message = f"{original} has a different digest in {digests.source.name}"
@@ -307,7 +309,7 @@ def _find_value_path(image: str, sources: Sequence[Source]) -> KeyPath:
 
 def _suggest_similar_image(image: str, digests: DigestsFile) -> str:
     """Return a hint suffix that names the most similar image in the digests file, or "" if no image is similar."""
-    closest = suggest.find_closest(image, [key for _, key in digests.entries.values()])
+    closest = suggest.find_closest_name(image, [key for _, key in digests.entries.values()])
     return f"; the most similar image in the file is {closest}" if closest else ""
 
 

@@ -28,12 +28,14 @@ def apply_json_patch(data: Any, operations: Sequence[Any], name: str, origins: O
     import jsonpointer
 
     has_copies = any(operation["op"] == "copy" for operation in operations)
-    size = sum(1 for _ in tree.walk(data)) if has_copies else 0
+    size = sum(1 for _ in tree.walk_tree(data)) if has_copies else 0
     for index, operation in enumerate(operations):
         pointer = operation["path"]
         if operation["op"] == "copy":
             # each copy can double the object
-            size += sum(1 for _ in tree.walk(tree.get_value(data, _resolve_existing_path(data, operation["from"]))))
+            size += sum(
+                1 for _ in tree.walk_tree(tree.get_value(data, _resolve_existing_path(data, operation["from"])))
+            )
             if size > MAX_OBJECT_VALUES:
                 message = f"the copy operations will make {name} too large"
                 raise PatchError((index,), message, expected=f"at most {MAX_OBJECT_VALUES} values in the object")

@@ -219,11 +219,13 @@ def _find_kind_errors(api_version: str, kind: str) -> Iterator[tuple[KeyPath, st
     elsewhere = " or ".join(versions)
     if api_version in known:
         # normalize Unicode lookalikes of ASCII letters
-        closest = suggest.find_closest(unicodedata.normalize("NFKC", kind), known[api_version])
+        closest = suggest.find_closest_name(unicodedata.normalize("NFKC", kind), known[api_version])
         expected = f"apiVersion: {elsewhere}" if elsewhere else closest or ", ".join(known[api_version])
         yield ("kind",), f"{api_version} has no kind {kind}", expected
     # the groups of custom resources have a dot in their names
-    elif elsewhere and (re.fullmatch(r"([^./]+/)?v\d+", api_version) or suggest.find_closest(api_version, versions)):
+    elif elsewhere and (
+        re.fullmatch(r"([^./]+/)?v\d+", api_version) or suggest.find_closest_name(api_version, versions)
+    ):
         yield ("apiVersion",), f"unknown apiVersion {api_version}", elsewhere
 
 

@@ -14,7 +14,7 @@ from typing import Any, NamedTuple
 
 from chartgen.findings import Finding, KeyPath, Rejected
 from chartgen.kubernetes import merge_keys
-from chartgen.kubernetes.pod_template import find_template_path
+from chartgen.kubernetes.pod_template import find_pod_template_path
 from chartgen.render.document import ChangedField, Document, drop_nulls
 from chartgen.schema import suggest
 from chartgen.transforms.json_patch import apply_json_patch
@@ -136,7 +136,7 @@ def _apply_patch(patch: Patch, body: Any, document: Document, origins: Origins) 
         if patch.is_json:
             patched = apply_json_patch(document.data, body, name, origins)
         else:
-            has_merge_keys = merge_keys.is_built_in(str(document.head.get("apiVersion")))
+            has_merge_keys = merge_keys.is_built_in_api_version(str(document.head.get("apiVersion")))
             patched = apply_merge_patch(document.data, body, document.kind, origins, lists=has_merge_keys)
     except PatchError as error:
         message = error.message if patch.is_json else f"{name}: {error.message}"
@@ -145,7 +145,7 @@ def _apply_patch(patch: Patch, body: Any, document: Document, origins: Origins) 
         raise Rejected([finding]) from None
     if patched is DELETED:
         return DELETED
-    if isinstance(patched, dict) and any(value is None for _, value in tree.walk(body)):
+    if isinstance(patched, dict) and any(value is None for _, value in tree.walk_tree(body)):
         patched = drop_nulls(patched)
     if not isinstance(patched, dict) or any(
         tree.get_value(patched, path) != tree.get_value(document.data, path) for path in _IDENTITY
@@ -216,7 +216,9 @@ def _find_patch_targets(patch: Patch, documents: Mapping[int, Document]) -> list
     if not matches:
         kinds = sorted({document.kind for document in documents.values()})
         names = sorted({_format_title(document).partition("/")[2] for document in of_kind.values()})
-        closest = suggest.find_closest(patch.name, names) if names else suggest.find_closest(patch.kind, kinds)
+        closest = (
+            suggest.find_closest_name(patch.name, names) if names else suggest.find_closest_name(patch.kind, kinds)
+        )
         listed = f"objects of this kind: {', '.join(names)}" if names else f"kinds in the chart: {', '.join(kinds)}"
         message = f"patch matches no object: these values render no {patch.kind} named {patch.name}"
         hint = f"did you mean {closest}?" if closest else listed
@@ -270,7 +272,7 @@ def _compute_digest(text: str) -> str:
 
 def _update_pod_checksums(document: Document, patched: Sequence[tuple[str, str]]) -> Document:
     """Mix the digests of the patched ConfigMaps and Secrets that a pod uses into the pod's checksum annotations."""
-    template = find_template_path(document.head)
+    template = find_pod_template_path(document.head)
     if template is None:
         return document
     text = json.dumps(tree.get_value(document.head, (*template, "spec")))

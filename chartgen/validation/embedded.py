@@ -174,7 +174,7 @@ def locate_string_offset(path: KeyPath, offset: int, sources: Sequence[Source]) 
 
 def _iter_embedded_strings(user: Mapping[str, Any]) -> Iterator[tuple[KeyPath, str, str]]:
     """Yield the path, string and format (`yaml` or `json`) of each string that stands for a map or list."""
-    for path, value in tree.walk(user):
+    for path, value in tree.walk_tree(user):
         format_name = schema.load_embedded_formats().get(templated.format_path_pattern(path))
         if format_name and isinstance(value, str) and value.strip() not in _EMPTY_DOCUMENTS:
             yield path, value, format_name
@@ -200,7 +200,7 @@ def _render_string(
         # imported lazily: few values contain templates
         from chartgen.schema import template_results
 
-        rendered = template_results.try_expand(text, template_results.create_compile_context(effective))
+        rendered = template_results.try_expand_template(text, template_results.create_compile_context(effective))
         rendered = None if rendered and rendered.missing else rendered
     if rendered is None:
         return None

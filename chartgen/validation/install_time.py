@@ -41,7 +41,7 @@ def _suggest_section_keys(section: KeyPath) -> str:
 
 def _suggest_spelling(name: str) -> str:
     """Return a hint that names the key most similar to `name`, or "" if no key is similar."""
-    suggestion = suggest.find_closest(name, [*map(format_path, list_value_paths())])
+    suggestion = suggest.find_closest_name(name, [*map(format_path, list_value_paths())])
     if suggestion and not can_be_install_time(suggestion):
         return f"the closest key is {suggestion}, which must be set at build time"
     return f"did you mean {suggestion}?" if suggestion else ""
@@ -58,7 +58,7 @@ def collect_referenced_definitions(node: Any) -> dict[str, Any]:
     referenced: dict[str, Any] = {}
     pending = [node]
     while pending:
-        for _, child in tree.walk(pending.pop()):
+        for _, child in tree.walk_tree(pending.pop()):
             name = str(child.get("$ref", "")).removeprefix("#/$defs/") if isinstance(child, Mapping) else ""
             if name and name not in referenced:
                 referenced[name] = schema.load_validation_schema()["$defs"][name]

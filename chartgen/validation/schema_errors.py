@@ -64,7 +64,7 @@ def _report_missing_keys(error: Any, path: KeyPath) -> Iterator[Finding]:
     unknown_keys = [key for key in error.instance if key not in properties]
     for key in error.validator_value:
         # a misspelled key already has a finding
-        if key in error.instance or suggest.find_closest(key, unknown_keys):
+        if key in error.instance or suggest.find_closest_name(key, unknown_keys):
             continue
         description = properties.get(key, {}).get("description", "").rstrip(".")
         expected = f"{key}: {description[:1].lower()}{description[1:]}" if description else f"a value for {key}"
@@ -201,7 +201,7 @@ def _suggest_enum_value(
         return value_hints.suggest_intended_values(path, meanings), Fix("replace", path, meanings[0]) if len(
             meanings
         ) == 1 else None
-    suggestion = suggest.find_closest(value, strings)
+    suggestion = suggest.find_closest_name(value, strings)
     return _suggest_option(path, suggestion) if suggestion else value_hints.NO_HINT, None
 
 

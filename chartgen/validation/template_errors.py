@@ -55,7 +55,7 @@ def find_template_errors(values: Mapping[str, Any], path: KeyPath, text: str) ->
     except NotEvaluableError:
         for upgrade in (False, True) if is_yaml else ():
             example = template_results.create_install_context(values, "consul", "consul", upgrade=upgrade)
-            result = template_results.try_expand(text, example)
+            result = template_results.try_expand_template(text, example)
             if result is not None and (yaml_error := _find_yaml_error(result)):
                 return [yaml_error]
         return []
@@ -83,7 +83,7 @@ def _find_undefined_template(template: ParsedTemplate, values: Mapping[str, Any]
 def _suggest_syntax_fix(unknown_function: str) -> str:
     if not unknown_function:
         return _UNBALANCED_HINT
-    suggestion = suggest.find_closest(unknown_function, sorted(FUNCTION_NAMES))
+    suggestion = suggest.find_closest_name(unknown_function, sorted(FUNCTION_NAMES))
     return f"did you mean {suggestion}?" if suggestion else _ESCAPE_HINT
 
 

@@ -19,7 +19,7 @@ from chartgen import bundle, schema
 from chartgen.findings import Finding, Fix, Hint, KeyPath, format_path, truncate_text
 from chartgen.findings.hints import REMOVED, Edit, remove
 from chartgen.schema import consul_versions, nodes, removed, suggest
-from chartgen.schema.describe import format_nested
+from chartgen.schema.describe import format_nested_option
 from chartgen.schema.nodes import MatchQuality, Node
 from chartgen.values import tree
 from chartgen.values.access_tracking import paths_overlap
@@ -147,7 +147,7 @@ def _suggest_candidate(key: _UnknownKey, candidate: _KeyCandidate) -> Hint:
         ]
     relative_path = target[len(key.agent_config_path) :]
     if key.agent_config_path and len(relative_path) > 1 and ("." in key.name or target[:-1] != key.parent):
-        return Hint(f"did you mean {format_nested(relative_path)}?", alternatives)
+        return Hint(f"did you mean {format_nested_option(relative_path)}?", alternatives)
     if "." in key.name:
         return Hint(
             f"dotted keys only work with --set; nest {target[-1]} under {format_path(target[:-1])}", alternatives
@@ -305,7 +305,7 @@ def _match_spelling(key: _UnknownKey) -> _KeyCandidate | None:
     """Match the most similar sibling. The match is certain if one letter differs and no other name is similar."""
     similar = sorted(
         (distance, nodes.rate_match(key.siblings[name], key.value), name)
-        for distance, name in suggest.find_similar(key.name, key.siblings)
+        for distance, name in suggest.find_similar_names(key.name, key.siblings)
     )
     similar = [match for match in similar if match[0] == 1 or match[1] != MatchQuality.NONE]
     if not similar:

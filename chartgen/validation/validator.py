@@ -126,7 +126,7 @@ def _explain_errors(
 
     for finding in explain_schema_errors(errors, report_unknown_key, sources):
         if finding.code == "unknown-key" and removed.find_removal(finding.path):
-            yield removed.restrict_fix(removed.report_removed_value(finding.path, effective, user), effective)
+            yield removed.drop_unsafe_fix(removed.report_removed_value(finding.path, effective, user), effective)
         elif finding.code == "unknown-key" and (version := _find_consul_version_with(finding.path)):
             current = consul_versions.get_current_version()
             direction = "later" if consul_versions.parse_version_number(version) > current.sort_key else "earlier"

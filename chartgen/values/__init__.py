@@ -68,7 +68,7 @@ def find_source_lines(path: KeyPath, sources: Sequence[Source]) -> set[tuple[str
 
 def iter_strings(data: Any) -> Iterator[tuple[KeyPath, str]]:
     """Yield (path, string) for each string in the data, including map keys."""
-    for path, value in tree.walk(data):
+    for path, value in tree.walk_tree(data):
         yield from ((path, text) for text in (*path[-1:], value) if isinstance(text, str))
 
 

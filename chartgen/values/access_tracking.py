@@ -31,7 +31,7 @@ class ReadTracker:
     def __init__(self) -> None:
         self.paths: set[KeyPath] = set()
 
-    def track(self, reader: Callable[[], T]) -> tuple[T, frozenset[KeyPath]]:
+    def track_reads(self, reader: Callable[[], T]) -> tuple[T, frozenset[KeyPath]]:
         """Call `reader`; return its result and the paths it read, which also count as read by the caller."""
         outer, self.paths = self.paths, set()
         try:
@@ -104,7 +104,7 @@ class Section(Mapping[str, "Any"]):
                 if not isinstance(item, _InvalidValue):
                     yield key, item
 
-    def snapshot(self, path: KeyPath) -> Any:
+    def get_snapshot(self, path: KeyPath) -> Any:
         """Return a comparable snapshot of the section, value or missing key at a path, without recording a read."""
         node: Any = self
         for depth, key in enumerate(path):
@@ -114,7 +114,7 @@ class Section(Mapping[str, "Any"]):
                 return ("missing", depth)
             node = node._items[str(key)]
         if type(node) is Section:
-            return {key: node.snapshot((key,)) for key in node._items}
+            return {key: node.get_snapshot((key,)) for key in node._items}
         return ("invalid", node.path) if isinstance(node, _InvalidValue) else (node,)
 
     def find_changed_paths(self, other: "Section") -> set[KeyPath]:

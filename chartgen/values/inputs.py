@@ -50,7 +50,7 @@ class ValuesArguments(NamedTuple):
     files: tuple[str, ...] = ()
     flags: tuple[tuple[FlagKind, str], ...] = ()
 
-    def read(self, *, expected: bool = False) -> LoadedValues:
+    def load_inputs(self, *, expected: bool = False) -> LoadedValues:
         """Load each file and flag as a source.
 
         Warn about a pipe without values and, with `expected`, about a command line that specifies no values.

@@ -43,7 +43,7 @@ def parse_set_flag(kind: FlagKind, text: str, base: Mapping[str, Any]) -> Source
     # key=$(cat FILE) passes the file's byte order mark along
     text = text.replace("\ufeff", "")
     try:
-        return _FlagParser(kind, text).parse(base)
+        return _FlagParser(kind, text).parse_flag(base)
     except Rejected as rejected:
         raise Rejected(redact_findings(rejected.diagnostics, [text], [base])) from None
 
@@ -105,7 +105,7 @@ class _FlagParser:
         """The next character, or "" at the end."""
         return self.text[self.offset : self.offset + 1]
 
-    def parse(self, base: Mapping[str, Any]) -> Source:
+    def parse_flag(self, base: Mapping[str, Any]) -> Source:
         """Parse the whole flag, validating its assignments against the preceding values in `base`."""
         if invalid := re.search("[\0\ud800-\udfff]", self.text):
             message = "the flag contains an invalid character"

@@ -75,7 +75,7 @@ def read_text(
         text = files.decode_text(text, name)
     reader = YamlReader(YamlText(text, name), read_placeholder, max_nodes)
     try:
-        data = reader.read()
+        data = reader.parse_document()
         if has_errors(reader.findings):
             raise Rejected(reader.findings)
         return _build_source(reader, data, any_shape=any_shape)
@@ -87,7 +87,7 @@ def read_partial_source(text: str, name: str) -> tuple[Source | None, tuple[Find
     """Parse YAML text despite errors; return (source, errors). The source is None after a fatal error."""
     reader = YamlReader(YamlText(text, name))
     try:
-        source = _build_source(reader, reader.read())
+        source = _build_source(reader, reader.parse_document())
         return source, tuple(finding for finding in reader.findings if finding.severity == "error")
     except Rejected as rejected:
         return None, redact_findings(rejected.diagnostics, [text])

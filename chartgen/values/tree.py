@@ -104,7 +104,7 @@ def diff_from_defaults(data: Mapping[str, Any], defaults: Mapping[str, Any]) -> 
     return differences
 
 
-def walk(data: Any, path: KeyPath = (), *, into_lists: bool = True) -> Iterator[tuple[KeyPath, Any]]:
+def walk_tree(data: Any, path: KeyPath = (), *, into_lists: bool = True) -> Iterator[tuple[KeyPath, Any]]:
     """Yield (path, value) for the data and everything nested in it. Enter lists only if `into_lists` is true."""
     yield path, data
     items: Iterable[tuple[Any, Any]] = ()
@@ -113,10 +113,10 @@ def walk(data: Any, path: KeyPath = (), *, into_lists: bool = True) -> Iterator[
     elif isinstance(data, list) and into_lists:
         items = enumerate(data)
     for key, item in items:
-        yield from walk(item, (*path, key), into_lists=into_lists)
+        yield from walk_tree(item, (*path, key), into_lists=into_lists)
 
 
 def collect_leaves(data: Any, path: KeyPath = ()) -> dict[KeyPath, Any]:
     """Return the leaf values by path. Lists and empty maps count as leaves."""
-    nodes = walk(data, path, into_lists=False)
+    nodes = walk_tree(data, path, into_lists=False)
     return {path: value for path, value in nodes if not (isinstance(value, Mapping) and value)}

@@ -68,7 +68,7 @@ class _AnchoredValue(NamedTuple):
 class YamlReader:
     """A non-recursive reader for one YAML text, with depth and size limits against resource exhaustion.
 
-    After `read`, `spans` locates keys and list items, and `value_spans` locates values.
+    After `parse_document`, `spans` locates keys and list items, and `value_spans` locates values.
     """
 
     def __init__(
@@ -89,7 +89,7 @@ class YamlReader:
         self._anchors: dict[str, _AnchoredValue | _OpenCollection] = {}
         self.node_count = self._aliased_count = 0
 
-    def read(self) -> Any:
+    def parse_document(self) -> Any:
         """Parse the text and return its data. Append to `findings`, and raise `Rejected` on a fatal error."""
         text = self.text
         if "\ufeff" in text.text:
@@ -302,7 +302,7 @@ class YamlReader:
 
     def _copy_spans(self, value: Any, origin: KeyPath, target: KeyPath) -> None:
         """Copy the locations of everything nested in `value` from the path `origin` to the path `target`."""
-        for path, _ in islice(tree.walk(value), 1, None):
+        for path, _ in islice(tree.walk_tree(value), 1, None):
             for spans in (self.spans, self.value_spans):
                 if (*origin, *path) in spans:
                     spans[*target, *path] = spans[*origin, *path]

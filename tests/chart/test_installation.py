@@ -210,5 +210,5 @@ def test_two_releases_share_only_crds() -> None:
 
 
 def test_chart_requires_the_minimum_kubernetes_version() -> None:
-    major, minor = kube_version.OLDEST
+    major, minor = kube_version.OLDEST_SUPPORTED
     assert components.load_chart_metadata()["kubeVersion"] == f">={major}.{minor}.0-0"

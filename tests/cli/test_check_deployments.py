@@ -31,7 +31,7 @@ def write_release(values: str, name: str = "consul") -> None:
 
 
 def check(capsys: pytest.CaptureFixture[str], *arguments: str) -> tuple[int, dict[str, Any]]:
-    code = commands.run(["check", "--format", "json", *arguments])
+    code = commands.run_command(["check", "--format", "json", *arguments])
     report = json.loads(capsys.readouterr().out)
     jsonschema.validate(report, json.loads((ROOT / "schema/report.schema.json").read_text()))
     return code, report
@@ -83,7 +83,7 @@ def test_another_chart_named_consul_is_no_error_but_does_not_pass(capsys: pytest
 
 def test_summary_counts_what_is_unknown(capsys: pytest.CaptureFixture[str]) -> None:
     write_release("data.external.values.result")
-    assert commands.run(["check", "."]) == 0
+    assert commands.run_command(["check", "."]) == 0
     assert "skipped 1 source that cannot be resolved" in capsys.readouterr().err
 
 
@@ -98,5 +98,5 @@ def test_plan_is_checked(capsys: pytest.CaptureFixture[str]) -> None:
 
 def test_build_without_values_lists_the_deployments(capsys: pytest.CaptureFixture[str]) -> None:
     write_release("")
-    commands.run(["build"])
+    commands.run_command(["build"])
     assert "consul.tf:1: helm_release.consul" in capsys.readouterr().err

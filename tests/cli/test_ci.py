@@ -27,7 +27,7 @@ class FakeGitHub:
         if "--paginate" in arguments:
             return "".join(json.dumps(comment) + "\n" for comment in self.comments)
         if arguments[0] == "user" or not self.can_write:
-            raise github.ApiError("Resource not accessible by integration (HTTP 403)")
+            raise github.GitHubApiError("Resource not accessible by integration (HTTP 403)")
         *_, method, path, _, body_field = arguments
         body = Path(body_field.removeprefix("body=@")).read_text()
         if method == "POST":

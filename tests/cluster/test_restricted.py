@@ -27,7 +27,7 @@ def test_pod_security_admission_agrees_with_chartgen(cluster, namespace):
     for path in [*compiled.EXAMPLES, *compiled.SETS]:
         for more in ({}, RESTRICTED):
             for file, data in chartgen.compile([path, more], strict=False).objects("consul", NAMESPACE):
-                place = pods.find_template_path(data)
+                place = pods.find_pod_template_path(data)
                 if place is None:
                     continue
                 spec = {
@@ -41,7 +41,7 @@ def test_pod_security_admission_agrees_with_chartgen(cluster, namespace):
                 if not answer.fine and "violates PodSecurity" not in message:
                     # a pod without its workload lacks PVCs and similar objects
                     continue
-                broken = [*pod_security.find_violations(spec)]
+                broken = [*pod_security.find_pod_security_violations(spec)]
                 assert answer.fine == (not broken), (path.stem, file, broken, message)
                 refused.setdefault(bool(more), set()).update([file] if broken else [])
     # with `pods.restricted`, only the pods that need host access are rejected

@@ -19,7 +19,7 @@ def check_with_patches(content, values=SMALL):
     alterations = Transforms(
         patches=(patch_files.parse_patch_file(source.read_text(text.encode(), "mine.yaml"), text),)
     )
-    return pipeline.check(pipeline.load_values(values), Options(transforms=alterations))
+    return pipeline.run_pipeline(pipeline.load_values(values), Options(transforms=alterations))
 
 
 def make_job(command):
@@ -37,7 +37,7 @@ def test_internal_error_is_not_blamed_on_a_patch(monkeypatch, error):
     def fail(*_, **__):
         raise error
 
-    monkeypatch.setattr(manifests, "check", fail)
+    monkeypatch.setattr(manifests, "check_rendered_objects", fail)
     with pytest.raises(error):
         check_with_patches({"objects": [make_job("true")]})
 
@@ -71,7 +71,7 @@ def test_malformed_patched_object_is_reported_at_the_patch(kind, operation):
     ],
 )
 def test_wrong_type_in_lenient_mode_is_reported_without_a_traceback(values):
-    result = pipeline.check(pipeline.load_values([SMALL, values]), Options(strict=False))
+    result = pipeline.run_pipeline(pipeline.load_values([SMALL, values]), Options(strict=False))
     codes = {finding.code for finding in result.findings}
     assert codes & {"refused-by-kubernetes", "bad-pods"}
     assert "template-error" not in codes

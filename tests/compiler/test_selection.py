@@ -23,7 +23,7 @@ def check_case(folder: Path, options: Options) -> tuple[Finding, ...]:
         read = source.read_file(str(folder / "values.yaml"))
     except Rejected as rejected:
         return rejected.diagnostics
-    return pipeline.check(LoadedValues((read,)), options).findings
+    return pipeline.run_pipeline(LoadedValues((read,)), options).findings
 
 
 @pytest.mark.slow
@@ -67,6 +67,6 @@ def test_every_code_of_older_versions_is_accepted(capsys: pytest.CaptureFixture[
     for old, new in OLD_CODES.items():
         assert options.read_build_file((), [old]).selection.ignore == (old, new)
         assert capsys.readouterr().err == f"note: --ignore: {old} is now {new}\n"
-        assert commands.run(["explain", old]) == 0
+        assert commands.run_command(["explain", old]) == 0
         assert capsys.readouterr().out.startswith(f"{new}\n")
     assert options.read_build_file(["late-*"]).selection.select == ("late-*", "install-value-decides")

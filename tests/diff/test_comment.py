@@ -24,13 +24,13 @@ IMAGE = "![x](https://example.com/p.png)"
 )
 def test_value_in_advice_is_not_markup(value: str, escaped: str) -> None:
     advice = Advice("restarts", "datacenter", f"it becomes {value}", (Step(f"rename {value}"),), "the manual")
-    text = comment.format_comment(UpgradeDiff("old", "new", (), (advice,), "major"))
+    text = comment.format_diff_comment(UpgradeDiff("old", "new", (), (advice,), "major"))
     assert f"it becomes {escaped}\n" in text and f"1. rename {escaped}\n" in text
 
 
 def test_commands_stay_code() -> None:
     assert (
-        comment.format_sentence("run `kubectl get pods | grep *` <now>") == "run `kubectl get pods | grep *` &lt;now>"
+        comment.escape_sentence("run `kubectl get pods | grep *` <now>") == "run `kubectl get pods | grep *` &lt;now>"
     )
 
 

@@ -146,5 +146,5 @@ def test_malformed_objects_can_be_compared(number: int) -> None:
             "a", "b", effects.predict_impacts(found), effects.advise_on_upgrade(found), effects.choose_bump(found)
         )
         assert old != new or found == ()
-        assert format_diff(shown, spelling=True, details=True) and comment.format_comment(shown, spelling=True)
+        assert format_diff(shown, spelling=True, details=True) and comment.format_diff_comment(shown, spelling=True)
         assert json.dumps(difference.serialize_diff(shown))

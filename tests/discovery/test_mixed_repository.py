@@ -28,7 +28,7 @@ def read_files(folder: Path) -> dict[str, str]:
 def list_changed_files(folder: Path, *arguments: str) -> set[str]:
     """Run a command and return the files that it changes."""
     before = read_files(folder)
-    commands.run(arguments)
+    commands.run_command(arguments)
     after = read_files(folder)
     return {name for name in before.keys() | after.keys() if before.get(name) != after.get(name)}
 
@@ -46,7 +46,7 @@ def test_only_consul_values_are_edited(repository: Path, command: str, expected:
 
 
 def test_only_consul_values_are_checked(repository: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    assert commands.run(["check", "--format", "concise", "."]) == 1
+    assert commands.run_command(["check", "--format", "concise", "."]) == 1
     told = capsys.readouterr()
     assert {
         line.partition(":")[0] for line in told.out.splitlines() if ".yaml:" in line and "[file-skipped]" not in line
@@ -67,14 +67,14 @@ def test_generic_keys_next_to_consul_values_count_as_consul_values(
     }.items():
         Path(name).parent.mkdir(exist_ok=True)
         Path(name).write_text(text)
-    assert commands.run(["check", "."]) == 1
+    assert commands.run_command(["check", "."]) == 1
     assert "eu/values.yaml:2" in capsys.readouterr().out
     # values for another chart in the same directory make it uncertain, and uncertain files are never edited
     assert list_changed_files(tmp_path, "fix", ".") == set()
     Path("vault.yaml").write_text("injector:\n  enabled: true\nserver:\n  ha:\n    enabled: true\n")
     assert list_changed_files(tmp_path, "fix", ".") == set()
     assert "skipped eu/values.yaml" in capsys.readouterr().err
-    assert commands.run(["check", "."]) == 1
+    assert commands.run_command(["check", "."]) == 1
     assert "eu/values.yaml:2" in capsys.readouterr().out
 
 
@@ -120,13 +120,13 @@ def test_symlinked_files_are_not_edited(repository: Path, tmp_path: Path) -> Non
     elsewhere = tmp_path / "consul.yaml"
     elsewhere.write_text("connectInject:\n  enable: true\n")
     (repository / "apps/consul/link.yaml").symlink_to(elsewhere)
-    commands.run(["fix", "."])
+    commands.run_command(["fix", "."])
     assert elsewhere.read_text() == "connectInject:\n  enable: true\n"
 
 
 def test_values_below_a_key_are_edited_in_place(repository: Path) -> None:
     before = (repository / "platform/values.yaml").read_text()
-    commands.run(["fix", "platform/values.yaml"])
+    commands.run_command(["fix", "platform/values.yaml"])
     assert (repository / "platform/values.yaml").read_text() == before.replace("replica: 3", "replicas: 3")
 
 
@@ -144,7 +144,7 @@ def test_file_that_cannot_be_edited_in_place_is_unchanged(
 ) -> None:
     file = tmp_path / "values.yaml"
     file.write_text(text)
-    assert commands.run(["fix", str(file)]) == 1
+    assert commands.run_command(["fix", str(file)]) == 1
     assert file.read_text() == text
     assert "skipped the values under consul" in capsys.readouterr().err
 
@@ -157,7 +157,7 @@ def test_default_that_overrides_another_file_is_kept(tmp_path: Path, monkeypatch
     staging.write_text("server:\n  replicas: 1\n  storage: 10Gi\n")
     # a hook names only the files that changed
     for arguments in (["tidy", "values-staging.yaml"], ["tidy", "."]):
-        assert commands.run(arguments) == 0
+        assert commands.run_command(arguments) == 0
         assert staging.read_text() == "server:\n  replicas: 1\n"
 
 
@@ -184,12 +184,15 @@ def test_values_of_a_parent_chart_are_checked_in_place(
     monkeypatch.chdir(tmp_path)
     (tmp_path / "values.yaml").write_text(PLATFORM)
     for path in (".", "values.yaml"):
-        assert commands.run(["check", "--format", "concise", "--ignore", "rules-wait", path]) == 1
+        assert commands.run_command(["check", "--format", "concise", "--ignore", "rules-wait", path]) == 1
         told = capsys.readouterr().out.splitlines()
         assert [line.partition(" ")[0] for line in told] == ["values.yaml:8:14:", "values.yaml:11:5:"]
     flags = ["--set", "consul.server.storage=10Gi", "--set", "mesh.connectInject.enable=null"]
     assert (
-        commands.run(["check", "--format", "concise", "--ignore", "rules-wait,unknown-key", *flags, "values.yaml"]) == 0
+        commands.run_command(
+            ["check", "--format", "concise", "--ignore", "rules-wait,unknown-key", *flags, "values.yaml"]
+        )
+        == 0
     )
 
 
@@ -198,7 +201,7 @@ def test_global_values_of_the_parent_apply(tmp_path: Path, capsys: pytest.Captur
     file = tmp_path / "values.yaml"
     text = "consul:\n  global: {datacenter: a}\n  server: {replicas: 3}\n"
     file.write_text("global:\n  datacenter: a b\n" + text)
-    assert commands.run(["check", "--format", "concise", str(file)]) == 1
+    assert commands.run_command(["check", "--format", "concise", str(file)]) == 1
     assert f"{file}:2:15: error[" in capsys.readouterr().out
 
 
@@ -206,7 +209,7 @@ def test_hints_name_the_command_that_ran(tmp_path: Path, capsys: pytest.CaptureF
     file = tmp_path / "values.yaml"
     file.write_text(PLATFORM)
     for command in ("build", "render", "values"):
-        assert commands.run([command, "-f", str(file)]) == 1
+        assert commands.run_command([command, "-f", str(file)]) == 1
         told = capsys.readouterr()
         assert f"| chartgen {command} -f -" in told.out + told.err
 
@@ -224,7 +227,7 @@ def test_starter_file_is_found_after_tidy(tmp_path: Path, monkeypatch: pytest.Mo
     """`tidy` removes nothing that `init` writes, and a hook finds the file in any directory."""
     monkeypatch.chdir(tmp_path)
     (tmp_path / "eu").mkdir()
-    assert commands.run(["init", "eu/values.yaml"]) == 0
+    assert commands.run_command(["init", "eu/values.yaml"]) == 0
     assert list_changed_files(tmp_path, "tidy", "--skip-others", "eu/values.yaml") == set()
     with (tmp_path / "eu/values.yaml").open("a") as file:
         file.write('  storageClass: fast\n  affinity: ""\n  bootstrapExpect: "3"\n')
@@ -236,12 +239,12 @@ def test_values_for_prometheus_are_not_consuls(tmp_path: Path, name: str, capsys
     (tmp_path / name).write_text(
         "alertmanager: {enabled: false}\npushgateway: {enabled: false}\nserver: {retention: 1d}"
     )
-    assert commands.run(["check", str(tmp_path)]) == 2
+    assert commands.run_command(["check", str(tmp_path)]) == 2
     assert "unknown-key" not in capsys.readouterr().out
 
 
 def test_values_of_a_subchart_of_a_subchart_are_checked(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     (tmp_path / "values.yaml").write_text("platform:\n  dns: true\n  consul:\n    server:\n      replicsa: 3\n")
     for path in (tmp_path, tmp_path / "values.yaml"):
-        assert commands.run(["check", str(path)]) == 1
+        assert commands.run_command(["check", str(path)]) == 1
         assert "unknown key server.replicsa" in capsys.readouterr().out

@@ -235,7 +235,9 @@ def test_deprecated_value_is_reported(editor: Editor) -> None:
 
 def list_errors(problems: list[tuple[int, str]]) -> set[str]:
     """Return the diagnostics other than deprecations."""
-    leaving = {leaf.node.get("deprecationMessage") for leaf in schema_build.iter_leaves(schema.load_full_schema())}
+    leaving = {
+        leaf.node.get("deprecationMessage") for leaf in schema_build.iter_schema_leaves(schema.load_full_schema())
+    }
     return {told for _, told in problems} - leaving
 
 

@@ -17,7 +17,7 @@ from tests.support.paths import ROOT
 from tools import schema_build
 
 WHOLE = schema_build.build_values_schema(
-    schema_build.load_sources(ROOT / "schema"), consul_versions.get_newest_version().name
+    schema_build.load_schema_sources(ROOT / "schema"), consul_versions.get_newest_version().name
 )
 
 
@@ -216,7 +216,7 @@ def test_every_finding_code_is_described(code: str) -> None:
 
 @pytest.mark.slow
 def test_every_value_is_described() -> None:
-    for leaf in schema_build.iter_leaves(WHOLE):
+    for leaf in schema_build.iter_schema_leaves(WHOLE):
         found = find_key_by_name(".".join(leaf.path))
         assert found is not None
         assert (found.path, found.default) == (leaf.path, leaf.default)

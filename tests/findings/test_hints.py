@@ -10,7 +10,7 @@ from chartgen import Rejected, findings, rules, schema
 from chartgen.compiler.checks import CheckResult
 from chartgen.findings import Finding, Hint
 from chartgen.findings.hints import REMOVED, Edit
-from chartgen.kubernetes.image_name import parse_reference
+from chartgen.kubernetes.image_name import parse_image_reference
 from chartgen.rules.helpers import to_int
 from chartgen.values import source, tree
 from tests.support.checked import check_sources
@@ -115,7 +115,7 @@ def _get_repository(image: Any) -> Any:
 
     On Docker Hub, Consul has moved to HashiCorp's namespace, where Enterprise has a separate repository.
     """
-    parts = parse_reference(image) if isinstance(image, str) else None
+    parts = parse_image_reference(image) if isinstance(image, str) else None
     if parts is None:
         return image
     registry, repository = parts.qualified_name

@@ -45,7 +45,7 @@ from tests.support.paths import ROOT
 def test_consul_impact_is_reported(path: str, change: str, about: dict[str, Any]) -> None:
     side = ROOT / "examples" / f"{path}.yaml"
     found = comparison.load_states(str(side), f"{side},{change}", NOTHING, Options(strict=False), TARGET)
-    told = consul.advise_on_changes(comparison.compare_states(*found, TARGET))
+    told = consul.advise_on_consul_changes(comparison.compare_states(*found, TARGET))
     assert {one.about: one.consequence for one in told} == about
     assert all(one.reason and one.source and one.steps for one in told)
 
@@ -53,10 +53,10 @@ def test_consul_impact_is_reported(path: str, change: str, about: dict[str, Any]
 def test_disabling_security_is_reported() -> None:
     """Covers secure to default, and verified to unverified."""
     secure, default = (ROOT / "examples" / f"{name}.yaml" for name in ("secure", "default"))
-    told = {one.about for one in consul.advise_on_changes(compare_sides(secure, default))}
+    told = {one.about for one in consul.advise_on_consul_changes(compare_sides(secure, default))}
     assert told >= {"gossip encryption", "TLS", "ACLs"}
     assert {
-        one.about for one in consul.advise_on_changes(compare_sides(f"{secure},global.tls.verify=false", secure))
+        one.about for one in consul.advise_on_consul_changes(compare_sides(f"{secure},global.tls.verify=false", secure))
     } == {"TLS"}
 
 
@@ -104,7 +104,7 @@ def test_only_single_steps_are_safe(about: str, tmp_path: Path) -> None:
             if first == last:
                 continue
             found = compare_sides(f"{example},{old}", f"{example},{new}")
-            (said,) = consul.advise_on_changes(found)
+            (said,) = consul.advise_on_consul_changes(found)
             assert said.about == about
             if abs(first - last) == 1:
                 assert (said.consequence, effects.choose_bump(found)) == ("restarts", "major")
@@ -118,9 +118,9 @@ def test_only_single_steps_are_safe(about: str, tmp_path: Path) -> None:
 def test_markdown_shows_the_steps_before_the_objects() -> None:
     example = ROOT / "examples" / "default.yaml"
     found = compare_sides(example, f"{example},global.gossipEncryption.autoGenerate=true")
-    shown = comment.format_comment(
+    shown = comment.format_diff_comment(
         difference.UpgradeDiff(
-            "a", "b", effects.predict_impacts(found), consul.advise_on_changes(found), effects.choose_bump(found)
+            "a", "b", effects.predict_impacts(found), consul.advise_on_consul_changes(found), effects.choose_bump(found)
         )
     )
     assert "The upgrade splits the cluster" in shown.splitlines()[2]
@@ -132,7 +132,7 @@ def test_client_agents_must_also_take_each_step(tmp_path: Path) -> None:
     servers_only = {**_gossip(), "server": {"extraConfig": json.dumps(lenient)}}
     (tmp_path / "new.json").write_text(json.dumps(servers_only))
     example = ROOT / "examples" / "default.yaml"
-    (said,) = consul.advise_on_changes(compare_sides(example, f"{example},{tmp_path / 'new.json'}"))
+    (said,) = consul.advise_on_consul_changes(compare_sides(example, f"{example},{tmp_path / 'new.json'}"))
     assert (said.about, said.consequence) == ("agent configuration", "loses-data")
 
 
@@ -157,7 +157,7 @@ def test_consul_upgrade_path_is_checked(old: str, new: str, way: str) -> None:
     example = ROOT / "examples" / "default.yaml"
     sides = [f"{example},global.image=hashicorp/consul:{version}" for version in (old, new)]
     changes = compare_sides(*sides)
-    told = {one.about: one.steps for one in consul.advise_on_changes(changes)}
+    told = {one.about: one.steps for one in consul.advise_on_consul_changes(changes)}
     assert effects.choose_bump(changes) == ("major" if told else "patch")
     assert told.keys() - {"Consul version"} == (
         {"Consul Enterprise license"} if (old[0], new[0], new[-4:]) == ("1", "2", "-ent") else set()
@@ -167,5 +167,5 @@ def test_consul_upgrade_path_is_checked(old: str, new: str, way: str) -> None:
 
 def test_primary_datacenter_is_read_from_the_server_configuration(tmp_path: Path) -> None:
     base = ROOT / "examples" / "federation-secondary.yaml"
-    told = consul.advise_on_changes(compare_sides(base, f"{base},global.federation.primaryDatacenter=dc9"))
+    told = consul.advise_on_consul_changes(compare_sides(base, f"{base},global.federation.primaryDatacenter=dc9"))
     assert {one.about for one in told} == {"primary datacenter"}

@@ -174,7 +174,7 @@ class Operator:
             options = [*zip(words[::2], words[1::2], strict=True)]
             files = tuple(value for option, value in options if option == "-f")
             flags: Any = tuple((option[2:], value) for option, value in options if option.startswith("--set"))
-            values = merge_sources(ValuesArguments(files, flags).read().sources)
+            values = merge_sources(ValuesArguments(files, flags).load_inputs().sources)
             self.upgrade(values, is_statefulset_deleted="--cascade=orphan" in result.stdout)
 
 

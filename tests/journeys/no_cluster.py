@@ -135,7 +135,7 @@ def _install(cluster: Cluster, command: str, name: str, chart: str, options: Nam
     if command == "upgrade" and not options.install:
         cluster.release(name, options.namespace)
     values = merge_sources(
-        ValuesArguments(tuple(options.filename), tuple(("set", each) for each in options.set)).read().sources
+        ValuesArguments(tuple(options.filename), tuple(("set", each) for each in options.set)).load_inputs().sources
     )
     if command == "upgrade" and not values and not options.reset_values and key in cluster.releases:
         values = cluster.releases[key][-1]["values"]

@@ -11,7 +11,7 @@ from tests.journeys.pages import Reader, blocks
 from tests.support.cluster import Cluster
 from tests.support.official_release import SECURE_VALUES, prepare_release
 from tests.support.release_state import wait_until_settled
-from tools.official.charts import NAMESPACE, get_images
+from tools.official.charts import NAMESPACE, get_default_images
 
 __all__ = ["cluster", "clusters"]
 
@@ -37,7 +37,7 @@ def test_the_readme(cluster: Cluster, tmp_path: Path) -> None:
 def test_coming_from_the_official_chart(cluster: Cluster, tmp_path: Path) -> None:
     official = prepare_release("2.0", SECURE_VALUES)
     reader, before = reader_of(cluster, tmp_path), list_objects(cluster.api, NAMESPACE)
-    images = ",".join(f"global.{key}={image}" for key, image in get_images(official.chart.defaults).items())
+    images = ",".join(f"global.{key}={image}" for key, image in get_default_images(official.chart.defaults).items())
     try:
         running = official.install(cluster.helm, tmp_path)
         then = wait_until_settled(cluster.api, running, NAMESPACE)

@@ -18,7 +18,7 @@ from chartgen.kubernetes import image_name
     ],
 )
 def test_reference_is_split_into_parts(image: str, registry: str, repository: str, tag: str) -> None:
-    parts = image_name.parse_reference(image)
+    parts = image_name.parse_image_reference(image)
     assert parts is not None
     assert (*parts.qualified_name, parts.tag) == (registry, repository, tag)
     assert str(parts) == image
@@ -26,7 +26,7 @@ def test_reference_is_split_into_parts(image: str, registry: str, repository: st
 
 @pytest.mark.parametrize("text", ["", "Consul", "a b", "consul:", "a//b", "consul:2@sha256:ab", "-a", "a" * 2000])
 def test_invalid_reference_is_rejected(text: str) -> None:
-    assert image_name.parse_reference(text) is None
+    assert image_name.parse_image_reference(text) is None
 
 
 @pytest.mark.parametrize(
@@ -35,5 +35,5 @@ def test_invalid_reference_is_rejected(text: str) -> None:
      ("3.9", False), ("2.0.3", False), ("2024-11-05", False), ("1.36.1-musl", False), ("a1b2c3d", False)],
 )  # fmt: skip
 def test_floating_tags_are_recognized(tag: str, floating: bool) -> None:
-    parts = image_name.parse_reference(f"example/a:{tag}".removesuffix(":"))
+    parts = image_name.parse_image_reference(f"example/a:{tag}".removesuffix(":"))
     assert parts is not None and parts.is_floating is floating

@@ -49,7 +49,7 @@ def test_merge_keys_match_the_kubernetes_schemas() -> None:
     definitions = json.loads((find_newest_schemas() / "_definitions.json").read_text(encoding="utf-8"))["$defs"]
     count = 0
     for version, kinds in KINDS.items():
-        assert merge_keys.is_built_in(version)
+        assert merge_keys.is_built_in_api_version(version)
         for kind in kinds:
             names = [
                 name
@@ -71,5 +71,5 @@ def test_merge_keys_match_the_kubernetes_schemas() -> None:
 
 
 def test_custom_resources_have_no_merge_keys() -> None:
-    assert not merge_keys.is_built_in("consul.hashicorp.com/v1alpha1")
-    assert not merge_keys.is_built_in("gateway.networking.k8s.io/v1")
+    assert not merge_keys.is_built_in_api_version("consul.hashicorp.com/v1alpha1")
+    assert not merge_keys.is_built_in_api_version("gateway.networking.k8s.io/v1")

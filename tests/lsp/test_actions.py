@@ -91,7 +91,7 @@ def test_fix_all_applies_every_safe_fix(client: Client) -> None:
     assert action.kind == "source.fixAll.chartgen"
     bare = text.replace(CURSOR, "")
     after = apply_edits(bare, action.edit, client.uri("values.yaml"))
-    assert after == fix.fix_text(bare, "values.yaml")[0] != bare
+    assert after == fix.fix_values_text(bare, "values.yaml")[0] != bare
     assert list_actions(client, after + CURSOR, ["source.fixAll"]) == []
 
 

@@ -83,13 +83,13 @@ def test_repository_is_searched_again_only_for_new_files(tmp_path):
     write_repository(tmp_path, FILES)
     index, file, helmfile = DeploymentIndex(), tmp_path / "old/values.yaml", tmp_path / "old/helmfile.yaml"
     with mock.patch.object(repository, "walk_files", wraps=repository.walk_files) as walk:
-        index.find(file, [tmp_path], {file: "a: 1\n"})
+        index.find_deployments(file, [tmp_path], {file: "a: 1\n"})
         helmfile.write_text(FILES["old/helmfile.yaml"].replace("0.49.8", "1.0.2"))
-        index.refresh([helmfile])
-        assert [found.chart_version for found in index.find(file, [tmp_path], {file: "a: 2\n"}).deployments] == [
-            "1.0.2"
-        ]
+        index.refresh_snapshots([helmfile])
+        assert [
+            found.chart_version for found in index.find_deployments(file, [tmp_path], {file: "a: 2\n"}).deployments
+        ] == ["1.0.2"]
         assert walk.call_count == 1
         helmfile.unlink()
-        index.refresh([helmfile])
-        assert index.find(file, [tmp_path], {file: "a: 2\n"}) is None
+        index.refresh_snapshots([helmfile])
+        assert index.find_deployments(file, [tmp_path], {file: "a: 2\n"}) is None

@@ -17,7 +17,7 @@ from tests.support.api_server_cases import BASE, CASES
 
 
 def check_values(values: Any) -> CheckResult:
-    return pipeline.check(pipeline.load_values([BASE, values]), Options())
+    return pipeline.run_pipeline(pipeline.load_values([BASE, values]), Options())
 
 
 @pytest.mark.parametrize("name", CASES)
@@ -46,7 +46,7 @@ def test_newer_kubernetes_version_accepts_the_values(name: str) -> None:
 
     def errors(minor: int) -> bool:
         read = pipeline.load_values([BASE, values])
-        return has_errors(pipeline.check(read, Options(kube_version=f"1.{minor}")).findings)
+        return has_errors(pipeline.run_pipeline(read, Options(kube_version=f"1.{minor}")).findings)
 
     assert errors(since - 1)
     assert not errors(since)
@@ -67,7 +67,7 @@ def test_newer_kubernetes_version_accepts_the_values(name: str) -> None:
 def test_field_missing_in_an_older_version_is_rejected(values: Any, since: int) -> None:
     def codes(minor: int) -> list[str]:
         read = pipeline.load_values([values])
-        found = pipeline.check(read, Options(kube_version=f"1.{minor}")).findings
+        found = pipeline.run_pipeline(read, Options(kube_version=f"1.{minor}")).findings
         return [one.code for one in found if one.severity == "error"]
 
     assert codes(since - 1) == ["refused-by-kubernetes"]
@@ -79,7 +79,7 @@ def test_field_that_older_versions_drop_is_a_warning() -> None:
     values = {"pods": {"server": {"volumes": [volume]}}}
 
     def severities(minor: int) -> list[str]:
-        found = pipeline.check(pipeline.load_values([values]), Options(kube_version=f"1.{minor}")).findings
+        found = pipeline.run_pipeline(pipeline.load_values([values]), Options(kube_version=f"1.{minor}")).findings
         return [one.severity for one in found if one.code == "dropped-by-kubernetes"]
 
     assert severities(34) == ["warning"]
@@ -118,6 +118,6 @@ def test_severity_rises_with_the_release_size(count: int, severities: list[str])
 @pytest.mark.slow
 def test_release_size_warning_can_be_ignored() -> None:
     given = pipeline.load_values([BASE, {"global": {"trustedCAs": make_certificates(18)}}])
-    found = pipeline.check(given, Options(selection=Selection(ignore=("release-too-large",))))
+    found = pipeline.run_pipeline(given, Options(selection=Selection(ignore=("release-too-large",))))
     assert found.chart is not None
     assert "release-too-large" not in {one.code for one in found.findings}

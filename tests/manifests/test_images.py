@@ -14,7 +14,7 @@ NO_SERVERS = {"server": {"enabled": False}, "connectInject": {"enabled": False}}
 
 
 def find_incompatible(values: dict[str, Any], consul: str) -> list[Finding]:
-    findings = pipeline.check(pipeline.load_values(values), Options(consul=consul)).findings
+    findings = pipeline.run_pipeline(pipeline.load_values(values), Options(consul=consul)).findings
     return [finding for finding in findings if finding.code == "incompatible-image"]
 
 
@@ -76,7 +76,7 @@ def test_option_in_extra_config_is_reported_there(config: Any) -> None:
 
 def test_images_with_one_remedy_are_one_finding() -> None:
     values = {"global": {"image": "consul:1.14.0", "imageK8S": f"{CONTROL_PLANE}:1.0.2"}}
-    findings = pipeline.check(pipeline.load_values(values), Options()).findings
+    findings = pipeline.run_pipeline(pipeline.load_values(values), Options()).findings
     (finding,) = [finding for finding in findings if finding.code != "known-hole"]
     assert "consul:1.14.0" in finding.message and f"{CONTROL_PLANE}:1.0.2" in finding.message
 

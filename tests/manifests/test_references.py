@@ -43,7 +43,7 @@ def documents(chart: chartgen.Chart) -> list[Document]:
 
 
 def list_findings(documents: list[Document], chart: chartgen.Chart) -> set[tuple[str, str, str]]:
-    findings = references.check(documents, merge_values([source.read_mapping(VALUES)], {}), MADE)
+    findings = references.check_object_references(documents, merge_values([source.read_mapping(VALUES)], {}), MADE)
     return {(one.code, one.message, one.found) for one in findings}
 
 
@@ -213,14 +213,18 @@ def test_duplicate_object_is_reported(documents: list[Document], chart: chartgen
 
 
 def test_secrets_created_by_jobs_are_known(documents: list[Document], chart: chartgen.Chart) -> None:
-    wanted = {one.found for one in references.check(documents, merge_values([source.read_mapping(VALUES)], {}), ())}
+    wanted = {
+        one.found
+        for one in references.check_object_references(documents, merge_values([source.read_mapping(VALUES)], {}), ())
+    }
     assert wanted == MADE
 
 
 def test_names_from_values_are_external_references(documents: list[Document], chart: chartgen.Chart) -> None:
     values = {**VALUES, "server": {"replicas": 3}}
     assert {
-        one.found for one in references.check(documents, merge_values([source.read_mapping(values)], {}), MADE)
+        one.found
+        for one in references.check_object_references(documents, merge_values([source.read_mapping(values)], {}), MADE)
     } == {"own-certs"}
 
 

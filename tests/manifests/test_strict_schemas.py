@@ -79,23 +79,23 @@ def test_violation_is_reported_at_its_source(name: str, tmp_path: Path) -> None:
     file.write_text(text)
     read = pipeline.load_values(str(file))
     chart = pipeline.compile_sources(read, Options(strict=False))
-    findings = strict_schemas.check(chart.documents, (1, 33), merge_values(read.sources, {}))
+    findings = strict_schemas.check_strict_schemas(chart.documents, (1, 33), merge_values(read.sources, {}))
     assert {one.code for one in findings} == {"invalid-object"}
     assert {(one.spans[0].line, one.found) for one in findings} == {(line, found)}
 
 
 def test_install_time_expressions_are_not_validated() -> None:
     chart = chartgen.compile({"server": {"nodeSelector": "{{ if .Release.IsInstall }}a: b{{ end }}"}})
-    assert strict_schemas.check(chart.documents, None, merge_values((), {})) == []
+    assert strict_schemas.check_strict_schemas(chart.documents, None, merge_values((), {})) == []
 
 
 def test_version_without_schemas_is_reported() -> None:
     chart = chartgen.compile({})
     with pytest.raises(chartgen.Rejected) as caught:
-        strict_schemas.check(chart.documents, (1, 22), merge_values((), {}))
+        strict_schemas.check_strict_schemas(chart.documents, (1, 22), merge_values((), {}))
     assert [one.code for one in caught.value.diagnostics] == ["kubernetes-schemas-missing"]
     # a version newer than all known is checked as the newest
-    assert strict_schemas.check(chart.documents, (1, 99), merge_values((), {})) == []
+    assert strict_schemas.check_strict_schemas(chart.documents, (1, 99), merge_values((), {})) == []
 
 
 def build(*options: str) -> subprocess.CompletedProcess[str]:

@@ -43,7 +43,7 @@ def test_no_command_prints_control_sequences(
     (tmp_path / "old.yaml").write_text(OLD, encoding="utf-8")
     (tmp_path / "new.yaml").write_text(values, encoding="utf-8")
     (tmp_path / "bad.yaml").write_text(f'global:\n  name: "{ODD}"\n', encoding="utf-8")
-    commands.run(line.split())
+    commands.run_command(line.split())
     told = capsys.readouterr()
     assert told.out
     assert [row for row in (told.out + told.err).split("\n") if not row.isprintable()] == []
@@ -102,7 +102,7 @@ def test_long_diff_fits_into_a_comment(
 
     written("old.yaml", 20, "a")
     written("new.yaml", 100, "b")
-    assert commands.run(["diff", "old.yaml", "new.yaml", "--format", "markdown"]) == 0
+    assert commands.run_command(["diff", "old.yaml", "new.yaml", "--format", "markdown"]) == 0
     told = capsys.readouterr().out
     assert 40_000 < len(told) < 65_000
     assert [number for number in range(100) if f"Deployment/consul-consul-gateway-{number} |" not in told] == []

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from chartgen import project
-from chartgen.project.changed import find_changes
+from chartgen.project.changed import find_changed_charts
 from chartgen.project.entries import expand_charts
 from chartgen.project.file_source import DiskFiles
 from chartgen.project.git import GitError
@@ -66,7 +66,7 @@ def repository(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 def list_changes_since(revision: str = "HEAD") -> tuple[list[str], list[str]]:
     """Return the names of the charts that changed since a revision, and of those that were removed."""
-    found = find_changes(expand_charts(project.load_build_file()), Revision(revision))
+    found = find_changed_charts(expand_charts(project.load_build_file()), Revision(revision))
     return [pair.new.name for pair in found.changed], [build.name for build in found.removed]
 
 

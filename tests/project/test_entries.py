@@ -248,7 +248,7 @@ def test_validation_agrees_with_jsonschema(data: dict[str, object]) -> None:
     whole = json.loads((bundled_paths.SCHEMA / "chartgen.schema.json").read_bytes())
     text = json.dumps(data).encode()
     try:
-        reader.parse_and_validate(text, "chartgen.yaml")
+        reader.parse_build_file_source(text, "chartgen.yaml")
         told = []
     except Rejected as rejected:
         told = list(rejected.diagnostics)
@@ -273,7 +273,7 @@ def test_validation_agrees_with_jsonschema(data: dict[str, object]) -> None:
     ],
 )
 def test_patterns_match_paths(pattern: str, path: str, found: bool) -> None:
-    assert patterns.is_match(pattern, path) is found
+    assert patterns.is_pattern_match(pattern, path) is found
     Path(path).parent.mkdir(parents=True, exist_ok=True)
     Path(path).write_text("{}")
     assert (path in DiskFiles().find_matches(patterns.convert_to_glob(pattern))) is found
@@ -288,7 +288,7 @@ def test_fleet_example_has_no_findings(monkeypatch: pytest.MonkeyPatch) -> None:
         "consul-batch",
         "consul-search",
     ]
-    assert [made.findings for made in fleet.check_all(whole)] == [()] * 4
+    assert [made.findings for made in fleet.check_all_charts(whole)] == [()] * 4
 
 
 def test_ignore_comment_used_by_one_chart_is_not_unused() -> None:
@@ -298,9 +298,9 @@ def test_ignore_comment_used_by_one_chart_is_not_unused() -> None:
         in__a="{}",
         in__b="server: {replicas: 3}",
     )
-    assert fleet.merge_findings(fleet.check_all(found)) == ()
+    assert fleet.merge_findings(fleet.check_all_charts(found)) == ()
     Path("in/a.yaml").write_text("server: {replicas: 3}")
-    (told,) = fleet.merge_findings(fleet.check_all(found))
+    (told,) = fleet.merge_findings(fleet.check_all_charts(found))
     assert (told.code, told.charts) == ("ignore-unused", ("a", "b"))
 
 

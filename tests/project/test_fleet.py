@@ -42,7 +42,9 @@ def build_one_by_one(builds: ProjectCharts, output):
     findings = []
     for build in builds.builds:
         try:
-            chart = pipeline.compile_sources(ValuesArguments(build.files).read(), build.make_options(builds.selection))
+            chart = pipeline.compile_sources(
+                ValuesArguments(build.files).load_inputs(), build.make_options(builds.selection)
+            )
         except Rejected as rejected:
             findings.append(rejected.diagnostics)
         else:
@@ -59,29 +61,31 @@ def layers(tmp_path_factory):
 @pytest.mark.parametrize("workers", [1, 2])
 def test_fleet_equals_separate_builds(workers, layers, tmp_path):
     together, alone = make_charts(layers, tmp_path / "together"), tmp_path / "alone"
-    made = fleet.build_all(together, workers=workers)
+    made = fleet.build_all_charts(together, workers=workers)
     assert [each.findings for each in made] == build_one_by_one(together, alone)
     assert read_files(tmp_path / "together") == read_files(alone)
     assert 12 < len([each for each in made if each.summary is not None]) < 24
     # a second time there is nothing to write
-    again = fleet.build_all(together, workers=workers)
+    again = fleet.build_all_charts(together, workers=workers)
     assert not any(each.summary.published.written for each in again if each.summary is not None)
     assert read_files(tmp_path / "together") == read_files(alone)
-    assert [each.findings for each in fleet.check_all(together, workers=workers)] == [each.findings for each in made]
+    assert [each.findings for each in fleet.check_all_charts(together, workers=workers)] == [
+        each.findings for each in made
+    ]
 
 
 def test_fleet_of_case_values_equals_separate_builds(tmp_path):
     drawn = random.Random(7).sample(OBSERVED, 40)
     together, alone = make_charts([(str(path),) for path in drawn], tmp_path / "together"), tmp_path / "alone"
-    made = fleet.build_all(together, workers=2)
+    made = fleet.build_all_charts(together, workers=2)
     assert [each.findings for each in made] == build_one_by_one(together, alone)
     assert read_files(tmp_path / "together") == read_files(alone)
 
 
 def test_archives_are_the_same_without_directories(layers, tmp_path):
     some = layers[:6]
-    fleet.build_all(make_charts(some, tmp_path / "whole"), workers=1)
-    fleet.build_all(make_charts(some, tmp_path / "packed", folder=False), workers=1)
+    fleet.build_all_charts(make_charts(some, tmp_path / "whole"), workers=1)
+    fleet.build_all_charts(make_charts(some, tmp_path / "packed", folder=False), workers=1)
     whole = read_files(tmp_path / "whole")
     assert read_files(tmp_path / "packed") == {name: data for name, data in whole.items() if "/" not in name}
 
@@ -98,12 +102,14 @@ def test_interruption_leaves_complete_charts(workers, layers, tmp_path):
 
     whole = make_charts(layers, tmp_path)
     with pytest.raises(KeyboardInterrupt):
-        fleet.build_all(whole, workers=workers, on_built=done)
+        fleet.build_all_charts(whole, workers=workers, on_built=done)
     published = index.read_index(tmp_path).entries
     assert 0 < len(published) <= 9
     assert list_names(tmp_path) == {"index.yaml", *published, *(f"{name}-0.1.0.tgz" for name in published)}
     for build in whole.match_names(published):
-        fresh = pipeline.compile_sources(ValuesArguments(build.files).read(), build.make_options(whole.selection))
+        fresh = pipeline.compile_sources(
+            ValuesArguments(build.files).load_inputs(), build.make_options(whole.selection)
+        )
         assert read_files(tmp_path / build.name / "0.1.0") == {
             path: text.encode() for path, text in fresh.files.items()
         }
@@ -114,7 +120,7 @@ def test_unrelated_directory_is_kept_and_other_charts_are_written(layers, tmp_pa
     (tmp_path / "chart-1" / "0.1.0" / "thesis.tex").write_text("years of work")
     two = [layer for layer in layers if layer][:1] * 3
     with pytest.raises(FileExistsError):
-        fleet.build_all(make_charts(two, tmp_path), workers=1)
+        fleet.build_all_charts(make_charts(two, tmp_path), workers=1)
     assert list_names(tmp_path / "chart-1" / "0.1.0") == {"thesis.tex"}
     assert set(index.read_index(tmp_path).entries) == {"chart-0", "chart-2"}
     assert list_names(tmp_path) == {
@@ -127,7 +133,7 @@ def test_version_that_appears_during_the_build_is_not_overwritten(layers, tmp_pa
         if build.name == "chart-1":
             chartgen.compile({"server": {"replicas": 5}}, name="chart-1").publish(tmp_path)
 
-    made = fleet.build_all(make_charts(layers[:1] * 3, tmp_path), workers=1, on_built=done)
+    made = fleet.build_all_charts(make_charts(layers[:1] * 3, tmp_path), workers=1, on_built=done)
     told = [each.summary.version for each in made if each.summary is not None]
     assert told[0] == told[2] == "0.1.0"
     assert told[1] != "0.1.0"
@@ -136,7 +142,7 @@ def test_version_that_appears_during_the_build_is_not_overwritten(layers, tmp_pa
 
 def test_unreadable_index_is_reported(layers, tmp_path):
     (tmp_path / "index.yaml").write_text("entries: 5\n")
-    made = fleet.build_all(make_charts(layers[:2], tmp_path), workers=1)
+    made = fleet.build_all_charts(make_charts(layers[:2], tmp_path), workers=1)
     assert [each.findings[-1].code for each in made] == ["bad-index", "bad-index"]
 
 
@@ -152,23 +158,25 @@ def thread():
 
 
 def test_fleet_builds_while_another_thread_runs(layers, tmp_path, thread):
-    fleet.build_all(make_charts(layers[:18], tmp_path / "spawned"), workers=2)
-    fleet.build_all(make_charts(layers[:18], tmp_path / "here"), workers=1)
+    fleet.build_all_charts(make_charts(layers[:18], tmp_path / "spawned"), workers=2)
+    fleet.build_all_charts(make_charts(layers[:18], tmp_path / "here"), workers=1)
     assert read_files(tmp_path / "spawned") == read_files(tmp_path / "here")
 
 
 @pytest.mark.parametrize("workers", [1, 2])
 def test_stale_check_equals_separate_checks(workers, layers, tmp_path):
     whole = make_charts(layers, tmp_path)
-    fleet.build_all(whole._replace(builds=whole.builds[::2]), workers=1)
+    fleet.build_all_charts(whole._replace(builds=whole.builds[::2]), workers=1)
     alone = []
     for build in whole.builds:
         try:
-            chart = pipeline.compile_sources(ValuesArguments(build.files).read(), build.make_options(whole.selection))
+            chart = pipeline.compile_sources(
+                ValuesArguments(build.files).load_inputs(), build.make_options(whole.selection)
+            )
             alone.append(stale.check_staleness(chart, build))
         except Rejected as rejected:
             alone.append(stale.StalenessResult(build, rejected.diagnostics, rejected=True))
-    assert list(fleet.compare_all(whole, workers=workers)) == alone
+    assert list(fleet.compare_all_charts(whole, workers=workers)) == alone
     kinds = {(each.stale, each.rejected) for each in alone}
     assert kinds == {(False, False), (True, False), (False, True)}
 
@@ -178,4 +186,4 @@ def test_index_that_is_a_directory_is_an_error(workers, layers, tmp_path):
     whole = make_charts(layers, tmp_path)
     (tmp_path / "index.yaml").mkdir()
     with pytest.raises(IsADirectoryError):
-        list(fleet.compare_all(whole, workers=workers))
+        list(fleet.compare_all_charts(whole, workers=workers))

@@ -90,7 +90,7 @@ def build(folder: Path, *registries: str, version: str = "auto") -> list[BuildRe
         Build(f"chart-{number}", output=str(folder), registry=registry, version=version)
         for number, registry in enumerate(registries)
     ]
-    return fleet.build_all(ProjectCharts(tuple(builds)), workers=1, plain_http=True)
+    return fleet.build_all_charts(ProjectCharts(tuple(builds)), workers=1, plain_http=True)
 
 
 def list_findings(made: list[BuildResult]) -> list[list[tuple[str, str]]]:

@@ -172,7 +172,7 @@ def test_install_time_values_give_the_same_objects_as_baked_values(seed: int, tm
 def test_every_install_time_value_matches_the_baked_value_and_diff(seed: int, tmp_path: Path) -> None:
     random = Random(seed)
     usable_by_base: dict[str, set[Any]] = {}
-    for path, reasons in install_time.collect_reasons().items():
+    for path, reasons in install_time.collect_build_time_reasons().items():
         for base in (base for base, reason in reasons.items() if reason is None):
             usable_by_base.setdefault(base, set()).add(path)
     uncovered = set().union(*usable_by_base.values())

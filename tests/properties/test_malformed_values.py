@@ -53,7 +53,7 @@ def can_build(given: LoadedValues, options: Options) -> bool:
 
 def test_base_values_are_valid() -> None:
     given = LoadedValues((source.read_mapping(EVERYTHING),))
-    assert not has_errors(pipeline.check(given, Options()).findings)
+    assert not has_errors(pipeline.run_pipeline(given, Options()).findings)
     assert can_build(given, Options())
 
 
@@ -62,13 +62,13 @@ def test_base_values_are_valid() -> None:
 @pytest.mark.parametrize(("path", "value"), draw_changes("check", 60), ids=lambda one: str(one)[:40])
 def test_malformed_value_builds_exactly_if_check_passes(path: ValuePath, value: Any, strict: bool) -> None:
     given, options = load_values(EVERYTHING, path, value), Options(strict=strict)
-    assert has_errors(pipeline.check(given, options).findings) != can_build(given, options)
+    assert has_errors(pipeline.run_pipeline(given, options).findings) != can_build(given, options)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("path", "value"), draw_changes("explain", 15), ids=lambda one: str(one)[:40])
 def test_explain_handles_malformed_values(path: ValuePath, value: Any) -> None:
-    checked = pipeline.check(load_values({}, path, value), Options(strict=False))
+    checked = pipeline.run_pipeline(load_values({}, path, value), Options(strict=False))
     assert format_path(path) in explain.explain_as_text(format_path(path), checked)
 
 
@@ -92,7 +92,7 @@ MET = [
 @pytest.mark.parametrize(("values", "strict"), MET, ids=str)
 def test_check_and_build_agree(values: dict[str, Any], strict: bool) -> None:
     given, options = LoadedValues((source.read_mapping(values),)), Options(strict=strict)
-    assert has_errors(pipeline.check(given, options).findings) != can_build(given, options)
+    assert has_errors(pipeline.run_pipeline(given, options).findings) != can_build(given, options)
 
 
 def test_sections_can_be_validated_independently() -> None:

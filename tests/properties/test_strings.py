@@ -304,7 +304,7 @@ def test_inline_json_matches_python(data: object) -> None:
             json.dumps(each, ensure_ascii=False),
         )
         assert scalar.format_inline_json(each) == written
-        assert type(each) is str or scalar.finalize(each) == written
+        assert type(each) is str or scalar.format_expression_result(each) == written
 
 
 def test_non_json_value_is_rejected() -> None:

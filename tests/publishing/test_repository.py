@@ -107,7 +107,7 @@ def log_in(folder: Path, server: HidingRegistry, login: str) -> None:
 
 def push(folder: Path, server: HidingRegistry, replicas: int = 3) -> registry.PushResult:
     archive = chartgen.compile({"server": {"replicas": replicas}}).write_archive(folder / "consul-0.1.0.tgz")
-    return registry.push(str(archive), f"oci://127.0.0.1:{server.server_port}/team", plain_http=True)
+    return registry.push_chart(str(archive), f"oci://127.0.0.1:{server.server_port}/team", plain_http=True)
 
 
 def test_missing_repository_is_created(tmp_path: Path, hiding: HidingRegistry) -> None:

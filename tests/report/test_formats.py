@@ -57,7 +57,7 @@ def reported(
         (tmp_path / file).write_text(text, encoding="utf-8")
 
     def report(form: str) -> str:
-        commands.run([*line.split(), "--format", form, "--quiet"])
+        commands.run_command([*line.split(), "--format", form, "--quiet"])
         told = capsys.readouterr()
         assert part in told.out and not told.err
         return told.out
@@ -152,7 +152,7 @@ def test_fingerprint_depends_only_on_its_file(
     marks = []
     for text in (FILES["bad.yaml"], FILES["good.yaml"]):
         (tmp_path / "a.yaml").write_text(text, encoding="utf-8")
-        commands.run(["check", "a.yaml", "b.yaml", "--format", "gitlab"])
+        commands.run_command(["check", "a.yaml", "b.yaml", "--format", "gitlab"])
         entries = json.loads(capsys.readouterr().out)
         marks.append([entry["fingerprint"] for entry in entries if entry["location"]["path"] == "b.yaml"])
     assert marks[0] == marks[1] and len(marks[0]) == 3
@@ -165,6 +165,6 @@ def test_latin_1_file_name_gives_a_utf_8_report(
     monkeypatch.chdir(tmp_path)
     name = os.fsdecode(b"Z\xfcrich.yaml")
     Path(name).write_text(FILES["bad.yaml"], encoding="utf-8")
-    assert commands.run(["check", name, "--format", form]) == 1
+    assert commands.run_command(["check", name, "--format", form]) == 1
     told = capsysbinary.readouterr().out.decode("utf-8")
     assert ("Z%FCrich.yaml" if form == "sarif" else "Z\ufffdrich.yaml") in told

@@ -79,7 +79,7 @@ SLIPS = {
 def test_fixed_typos_render_like_the_correct_keys(secure: bool) -> None:
     right = RIGHT if secure else re.sub("  (tls|acls): .*\n", "", RIGHT)
     wrong = re.sub(r"\w+(?=:)", lambda key: SLIPS.get(key[0], key[0]), right)
-    after, done, _ = fix.fix_text(wrong, "values.yaml")
+    after, done, _ = fix.fix_values_text(wrong, "values.yaml")
     assert len(done) == sum(len(re.findall(rf"\b{slip}:", wrong)) for slip in SLIPS.values())
     objects = [list(compile(source.read_text(text, "v").data).objects()) for text in (after, right)]
     assert objects[0] == objects[1]
@@ -114,7 +114,7 @@ def test_hundreds_of_typos_are_fixed_in_one_run(monkeypatch: pytest.MonkeyPatch)
         return read(text, name, **options)
 
     monkeypatch.setattr(source, "read_text", counted)
-    after, done, left = fix.fix_text(text, "values.yaml")
+    after, done, left = fix.fix_values_text(text, "values.yaml")
     right = text.replace("replica:", "replicas:").replace("'2'", "2").replace("typ:", "type:")
     assert (after, len(done), left) == (right, 900, ())
     assert len(times) < 20
@@ -329,7 +329,7 @@ def test_json_file_stays_json() -> None:
     "enabled": true, "managedGatewayClass": {"serviceType": "NodePort"}
   }
 }"""
-    after, _, _ = fix.fix_text(text, "values.json", others=(), since="1.4.10", convert=True)
+    after, _, _ = fix.fix_values_text(text, "values.json", others=(), since="1.4.10", convert=True)
     assert json.loads(after) == {
         "server": {"replicas": 3},
         "connectInject": {"apiGateway": {"managedGatewayClass": {"serviceType": "NodePort"}}},

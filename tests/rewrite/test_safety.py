@@ -86,5 +86,5 @@ def test_unknown_effect_is_a_risk() -> None:
 
 
 def test_nothing_is_compiled_unless_helm_reads_another_value(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(pipeline, "check", lambda *_: pytest.fail("compiled"))
+    monkeypatch.setattr(pipeline, "run_pipeline", lambda *_: pytest.fail("compiled"))
     assert find_upgrade_risk({"server": {"replicas": "3"}}, {"server": {"replicas": 3}}) == ""

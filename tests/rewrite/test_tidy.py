@@ -31,9 +31,9 @@ def get_effective_values(text: str) -> dict[str, Any]:
 @pytest.mark.parametrize("file", FILES, ids=lambda path: f"{path.parent.name}-{path.stem}")
 def test_effective_values_are_unchanged(file: Path, ordered: bool) -> None:
     text = file.read_text(encoding="utf-8")
-    after, _, _ = tidy.tidy_text(text, file.name, ordered=ordered)
+    after, _, _ = tidy.tidy_values_text(text, file.name, ordered=ordered)
     assert tree.is_identical(get_effective_values(after), get_effective_values(text))
-    again, done, _ = tidy.tidy_text(after, file.name, ordered=ordered)
+    again, done, _ = tidy.tidy_values_text(after, file.name, ordered=ordered)
     assert (again, done) == (after, [])
     # lines only go, unless several values stand in one
     assert ordered or is_subset_of_lines(after, text)
@@ -46,7 +46,7 @@ def is_subset_of_lines(after: str, before: str) -> bool:
 
 
 def test_full_copy_of_the_defaults_becomes_empty() -> None:
-    after, done, left = tidy.tidy_text(
+    after, done, left = tidy.tidy_values_text(
         bundle.read_bundled_file("schema/values.yaml").decode(), "values.yaml", since="2.1.1"
     )
     assert source.read_text(after, "v.yaml").data == {}
@@ -57,7 +57,7 @@ def test_full_copy_keeps_its_one_change() -> None:
     text = bundle.read_bundled_file("schema/values.yaml").decode()
     changed = text.replace("\n  replicas: 1\n", "\n  replicas: 3\n", 1)
     assert changed != text
-    after, _, _ = tidy.tidy_text(changed, "values.yaml", since="2.1.1")
+    after, _, _ = tidy.tidy_values_text(changed, "values.yaml", since="2.1.1")
     assert source.read_text(after, "v.yaml").data == {"server": {"replicas": 3}}
 
 
@@ -80,14 +80,14 @@ server:
 
 
 def test_only_comments_on_removed_values_are_removed() -> None:
-    after, _, _ = tidy.tidy_text(COMMENTS, "values.yaml", since="2.1.1")
+    after, _, _ = tidy.tidy_values_text(COMMENTS, "values.yaml", since="2.1.1")
     gone = [line.strip() for line in COMMENTS.splitlines() if line not in after.splitlines()]
     assert gone == ["# about what goes", "replicas: 1 # beside what goes"]
 
 
 def test_sections_move_with_the_comments_above_them() -> None:
     text = "# about the file\n\n# about the UI\nui: {enabled: false}\n# about the servers\nserver:\n  replicas: 3\n"
-    after, _, _ = tidy.tidy_text(text, "values.yaml", ordered=True)
+    after, _, _ = tidy.tidy_values_text(text, "values.yaml", ordered=True)
     assert after == (
         "# about the file\n\n# about the servers\nserver:\n  replicas: 3\n# about the UI\nui: {enabled: false}\n"
     )
@@ -95,9 +95,9 @@ def test_sections_move_with_the_comments_above_them() -> None:
 
 def test_lower_layers_replace_the_defaults() -> None:
     below = [source.read_text("server:\n  replicas: 3\n", "base.yaml")]
-    after, _, _ = tidy.tidy_text("server:\n  replicas: 3\n  storage: 10Gi\n", "v.yaml", below)
+    after, _, _ = tidy.tidy_values_text("server:\n  replicas: 3\n  storage: 10Gi\n", "v.yaml", below)
     assert after.strip() == ""
-    after, done, _ = tidy.tidy_text("server:\n  replicas: 1\n", "v.yaml", below)
+    after, done, _ = tidy.tidy_values_text("server:\n  replicas: 1\n", "v.yaml", below)
     assert (after, done) == ("server:\n  replicas: 1\n", [])
 
 
@@ -117,13 +117,13 @@ def test_lower_layers_replace_the_defaults() -> None:
     ],
 )
 def test_unusual_yaml_keeps_its_values(text: str) -> None:
-    after, _, _ = tidy.tidy_text(text, "values.yaml", ordered=True)
+    after, _, _ = tidy.tidy_values_text(text, "values.yaml", ordered=True)
     assert tree.is_identical(get_effective_values(after), get_effective_values(text))
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("example", compiled.EXAMPLES[:4], ids=lambda path: path.stem)
 def test_tidied_values_build_an_identical_chart(example: Path, tmp_path: Path) -> None:
-    after, _, _ = tidy.tidy_text(example.read_text(encoding="utf-8"), example.name, ordered=True)
+    after, _, _ = tidy.tidy_values_text(example.read_text(encoding="utf-8"), example.name, ordered=True)
     (tmp_path / example.name).write_text(after, encoding="utf-8")
     assert chartgen.compile(tmp_path / example.name).archive() == compiled.get_chart(example).archive()

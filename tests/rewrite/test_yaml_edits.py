@@ -11,31 +11,31 @@ CONTROLLER = MESH + "controller:\n  enabled: true\n"
 
 @pytest.mark.parametrize("since", [None, "0.49.8"])
 def test_fix_keeps_a_value_that_an_old_chart_needs(since: str | None) -> None:
-    after, _, left = fix.fix_text(CONTROLLER, "v", since=since)
+    after, _, left = fix.fix_values_text(CONTROLLER, "v", since=since)
     assert after == CONTROLLER
     assert left[0].hint.startswith("keep it for chart 0.49.8 or earlier")
 
 
 def test_fix_removes_a_value_that_the_stated_chart_ignores() -> None:
-    assert fix.fix_text(CONTROLLER, "v", since="1.0.0")[0] == MESH
+    assert fix.fix_values_text(CONTROLLER, "v", since="1.0.0")[0] == MESH
 
 
 def test_fix_removes_an_old_default_unless_it_overrides_another_file() -> None:
     text = MESH + "controller:\n  enabled: false\n"
-    assert fix.fix_text(text, "v")[0] == MESH
-    assert fix.fix_text(text, "v", set_elsewhere=[("controller", "enabled")])[0] == text
+    assert fix.fix_values_text(text, "v")[0] == MESH
+    assert fix.fix_values_text(text, "v", set_elsewhere=[("controller", "enabled")])[0] == text
 
 
 def test_migrate_converts_only_with_a_chart_version() -> None:
-    assert fix.migrate_text(CONTROLLER)[0] == CONTROLLER
-    after, _, left = fix.migrate_text(CONTROLLER, since="0.49.8")
+    assert fix.migrate_values_text(CONTROLLER)[0] == CONTROLLER
+    after, _, left = fix.migrate_values_text(CONTROLLER, since="0.49.8")
     assert after == MESH
     assert "the converted values require chart 1.0.0 or later" in [finding.message for finding in left]
 
 
 def test_migrate_does_not_activate_a_value_that_the_chart_ignored() -> None:
     text = "client:\n  snapshotAgent:\n    enabled: true\n"
-    assert fix.migrate_text(text, since="1.6.3")[0] == text
+    assert fix.migrate_values_text(text, since="1.6.3")[0] == text
 
 
 @pytest.mark.parametrize(
@@ -50,7 +50,7 @@ def test_migrate_does_not_activate_a_value_that_the_chart_ignored() -> None:
 def test_injector_default_is_reported_only_where_it_changes(text: str, since: str | None, is_reported: bool) -> None:
     changed = [
         format_path(finding.path)
-        for finding in fix.migrate_text(text, since=since)[2]
+        for finding in fix.migrate_values_text(text, since=since)[2]
         if finding.code == "default-changed"
     ]
     assert ("connectInject.enabled" in changed) == is_reported
@@ -58,8 +58,8 @@ def test_injector_default_is_reported_only_where_it_changes(text: str, since: st
 
 def test_tidy_keeps_defaults_that_depend_on_the_chart_version() -> None:
     text = "server:\n  replicas: 1\n  storage: 10Gi\n"
-    assert tidy.tidy_text(text, "v")[0] == "server:\n  replicas: 1\n"
-    assert tidy.tidy_text(text, "v", since="1.0.0")[0] == ""
+    assert tidy.tidy_values_text(text, "v")[0] == "server:\n  replicas: 1\n"
+    assert tidy.tidy_values_text(text, "v", since="1.0.0")[0] == ""
 
 
 @pytest.mark.parametrize(
@@ -90,4 +90,4 @@ def test_edit_keeps_anchors_comments_and_aliased_values(before: str, change: Fix
     ],
 )
 def test_hint_names_what_was_meant(text: str, hint: str) -> None:
-    assert hint in fix.check_text(text, "v")[0].hint
+    assert hint in fix.check_values_text(text, "v")[0].hint

@@ -14,8 +14,8 @@ from tests.support.checked import check_sources
 from tests.support.typos import KINDS, misspell
 from tools import agent_options, schema_build
 
-WHOLE: dict[str, Any] = schema_build.load_sources(bundled_paths.SCHEMA)["_agent"]
-OPTIONS = agent_options.select_for_version(WHOLE, "2.0")
+WHOLE: dict[str, Any] = schema_build.load_schema_sources(bundled_paths.SCHEMA)["_agent"]
+OPTIONS = agent_options.select_options_for_version(WHOLE, "2.0")
 
 # a realistic production configuration
 PRODUCTION = {
@@ -60,21 +60,21 @@ def test_replacement_of_each_renamed_option_exists() -> None:
 
 
 def test_each_section_rejects_unknown_options() -> None:
-    found = agent_options.build_definitions(OPTIONS)
+    found = agent_options.build_agent_definitions(OPTIONS)
     assert found["agent.acl.tokens"]["additionalProperties"] is False
     assert found["agent"]["properties"]["acl"] == {"$ref": "#/$defs/agent.acl"}
     assert found["agent"]["properties"]["acl_token"]["deprecationMessage"] == "use acl.tokens.default"
 
 
 def test_newer_consul_version_adds_options() -> None:
-    older, newer = (agent_options.select_for_version(WHOLE, release) for release in ("2.0", "2.1"))
+    older, newer = (agent_options.select_options_for_version(WHOLE, release) for release in ("2.0", "2.1"))
     assert newer.keys() - older.keys() == {"feature_gates", "global_registry"}
     assert newer["tls"]["grpc"].keys() - older["tls"]["grpc"].keys() == {"tls_ecdh_curves"}
 
 
 def test_unknown_kind_is_an_error() -> None:
     with pytest.raises(KeyError, match="txt"):
-        agent_options.build_definitions({"log_level": "txt"})
+        agent_options.build_agent_definitions({"log_level": "txt"})
 
 
 @pytest.mark.slow

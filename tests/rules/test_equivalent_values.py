@@ -29,7 +29,7 @@ def find_codes(values: Any) -> set[str]:
 def write_as_strings(values: Any) -> Any:
     """Write each map or list as a string where the schema allows both."""
     effective = merge_values(pipeline.load_values(values).sources, schema.load_defaults()).effective
-    for path, value in [*tree.walk(values)]:
+    for path, value in [*tree.walk_tree(values)]:
         is_yaml = schema.load_embedded_formats().get(templated.format_path_pattern(path)) == "yaml"
         if is_yaml and value and isinstance(value, (dict, list)) and "{{" not in str(value):
             # a string replaces the default, which a map is merged with
@@ -50,7 +50,7 @@ def inherit_from_defaults(values: Any) -> Any:
 
 def omit_defaults(values: Any) -> Any:
     """Remove each value that equals its default."""
-    for path, value in [*tree.walk(values, into_lists=False)]:
+    for path, value in [*tree.walk_tree(values, into_lists=False)]:
         if (
             not isinstance(value, dict)
             and path in schema.index_defaults()

@@ -11,7 +11,7 @@ MIRROR = "registry.example.com/mirror"
 def find_hints(images: dict[str, str], consul: str) -> list[str]:
     """Return the hints of the findings about the given images."""
     values = {"global": {**images, "tls": {"enabled": True}, "acls": {"manageSystemACLs": True}}}
-    findings = pipeline.check(pipeline.load_values(values), Options(consul=consul)).findings
+    findings = pipeline.run_pipeline(pipeline.load_values(values), Options(consul=consul)).findings
     paths = [("global", key) for key in images]
     return [each.hint for each in findings if each.path in paths and each.code != "enterprise-image-without-license"]
 

@@ -9,7 +9,7 @@ from chartgen.schema import chart_versions, removed
     ("text", "version"), [("v1.6.3", "1.6.3"), ("1.5.2", "1.5.1"), ("2.1.0", "2.1.1"), ("1.21.5", None), ("1.6", None)]
 )
 def test_version_resolves_within_its_minor_version(text: str, version: str | None) -> None:
-    assert chart_versions.find_version(text) == version
+    assert chart_versions.find_recorded_version(text) == version
 
 
 def test_default_follows_backports() -> None:

@@ -252,12 +252,12 @@ OFF_BY_DEFAULT = {
 def test_old_values_are_removed_only_if_their_feature_is_disabled(switch: KeyPath, old: KeyPath) -> None:
     wanted = {format_path(old): {"unknown": "x"}}
     alone, off = nest(wanted), nest({format_path(switch): False})
-    after, done, left = fix.fix_text(yaml.safe_dump(alone), "v")
+    after, done, left = fix.fix_values_text(yaml.safe_dump(alone), "v")
     assert (source.read_text(after, "v").data, done) == (alone, [])
     assert [(one.path[: len(old)], one.fix) for one in left] in ([(old, None)], [(old[:1], None)])
-    assert fix.fix_text(yaml.safe_dump(alone), "v", others=[])[0].strip() in ("", "{}")
+    assert fix.fix_values_text(yaml.safe_dump(alone), "v", others=[])[0].strip() in ("", "{}")
     both = yaml.safe_dump(nest({**wanted, format_path(switch): False}))
-    assert source.read_text(fix.fix_text(both, "v")[0], "v").data == off
+    assert source.read_text(fix.fix_values_text(both, "v")[0], "v").data == off
 
 
 def test_value_that_matters_with_another_is_not_fixed() -> None:
@@ -284,13 +284,13 @@ def test_file_with_every_removed_value_is_migrated_or_reported() -> None:
         for key in path[:-1]:
             node = node.setdefault(key, {})
         node[path[-1]] = "x"
-    after, done, left = fix.migrate_text(yaml.dump(values))
+    after, done, left = fix.migrate_values_text(yaml.dump(values))
     told = {one.path for one in flatten_findings((*done, *left)) if one.code.startswith("removed-")}
     assert [path for path in leaves if not any(path[: len(place)] == place for place in told)] == []
     assert {one.path for one in flatten_findings(left) if one.code.startswith("removed-")} == {
         path for path in told if path not in {one.path for one in done}
     }
-    assert fix.migrate_text(after)[:2] == (after, [])
+    assert fix.migrate_values_text(after)[:2] == (after, [])
 
 
 @pytest.mark.slow
@@ -310,7 +310,7 @@ def test_full_copy_of_an_old_chart_has_at_most_three_findings(release: str) -> N
     }
     assert {one.code for one in errors} <= refused
     # fixes do not change images
-    after, _, left = fix.fix_text(text, "values.yaml", since="2.0.0")
+    after, _, left = fix.fix_values_text(text, "values.yaml", since="2.0.0")
     assert [one.code for one in left if one.code.startswith("removed-")] == []
     assert list_findings(after) == left
 
@@ -339,7 +339,7 @@ def list_findings(text: str) -> tuple[Finding, ...]:
 def test_removed_value_without_effect_is_a_fixable_warning() -> None:
     text = "connectInject:\n  healthChecks:\n    enabled: true\nserver:\n  replicas: 3\n"
     assert [(one.code, one.severity) for one in list_findings(text)] == [("removed-value", "warning")]
-    assert fix.fix_text(text, "values.yaml")[0] == "server:\n  replicas: 3\n"
+    assert fix.fix_values_text(text, "values.yaml")[0] == "server:\n  replicas: 3\n"
 
 
 def test_value_that_equals_its_replacement_can_be_removed() -> None:
@@ -361,5 +361,5 @@ def test_removed_value_with_an_effect_is_an_error() -> None:
 def test_changed_defaults_are_not_reported_for_other_files() -> None:
     """An Argo CD Application or another chart's values do not rely on them."""
     for text in ("apiVersion: argoproj.io/v1alpha1\nkind: Application\n", "master: {}\nreplica: {}\nsentinel: {}\n"):
-        (finding,) = fix.migrate_text(text)[2]
+        (finding,) = fix.migrate_values_text(text)[2]
         assert finding.code in ("object-as-values", "values-of-another-chart")

@@ -24,10 +24,10 @@ HIGHEST = {
 
 @pytest.mark.parametrize("text", HIGHEST)
 def test_highest_version_in_range(text: str) -> None:
-    assert version_ranges.is_range(text)
+    assert version_ranges.is_version_range(text)
     assert version_ranges.filter_versions(text, VERSIONS)[-1] == HIGHEST[text]
 
 
 @pytest.mark.parametrize("text", ["", "latest", "1.2.3.4", ">=", "1.2 ||"])
 def test_other_text_is_no_range(text: str) -> None:
-    assert not version_ranges.is_range(text)
+    assert not version_ranges.is_version_range(text)

@@ -111,7 +111,7 @@ def run(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureF
         Path(f"{age}-patches.yaml").write_text(PATCHES.replace("AGE", age))
 
     def run_chartgen(line: str, *more: str, exit_code: int = 0) -> str:
-        code = commands.run([*line.split(), *more])
+        code = commands.run_command([*line.split(), *more])
         printed = "".join(capsys.readouterr())
         assert code == exit_code, printed
         return printed

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from chartgen.secrets.redact import redact
+from chartgen.secrets.redact import redact_data
 from tests.support.commands import run_chartgen
 
 WATCH = json.dumps({"watches": [{"http_handler_config": {"header": {"Authorization": ["Basic CANARY=="]}}}]})
@@ -15,7 +15,7 @@ WATCH = json.dumps({"watches": [{"http_handler_config": {"header": {"Authorizati
     "data", [{"extraConfig": WATCH}, {"CONSUL_HTTP_AUTH": "admin:CANARY"}, {"AZURE_STORAGE_KEY": "CANARY"}]
 )
 def test_recognized_secret_is_redacted_everywhere(data: dict[str, str]) -> None:
-    assert "CANARY" not in str(redact(data))
+    assert "CANARY" not in str(redact_data(data))
 
 
 def test_secret_under_an_unrelated_name_is_not_published(tmp_path: Path) -> None:

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from chartgen.secrets.redact import redact, redact_change
+from chartgen.secrets.redact import redact_change, redact_data
 from chartgen.secrets.search import find_secrets
 
 
@@ -13,7 +13,7 @@ from chartgen.secrets.search import find_secrets
     ["CONSUL_HTTP_TOKEN", "PGPASSWORD", "DB_PASSWORD_READONLY", "AWS_SECRET_ACCESS_KEY", "clientSecret", "secret_id"],
 )
 def test_name_makes_a_value_secret(name: str) -> None:
-    assert redact({name: "hunter2"}) == {name: "(7 characters)"}
+    assert redact_data({name: "hunter2"}) == {name: "(7 characters)"}
 
 
 @pytest.mark.parametrize(

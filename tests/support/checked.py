@@ -10,4 +10,4 @@ from chartgen.values.source import Source
 
 
 def check_sources(sources: Sequence[Source], *, strict: bool = True) -> CheckResult:
-    return pipeline.check(LoadedValues(tuple(sources)), Options(strict=strict))
+    return pipeline.run_pipeline(LoadedValues(tuple(sources)), Options(strict=strict))

@@ -11,7 +11,7 @@ from tools.crd_notation import Crd, load_crds
 
 RELEASES = list(consul_versions.load_supported_versions())
 RESOURCES = TESTS / "crds"
-SOURCES = crd_expansion.list_sources()
+SOURCES = crd_expansion.list_crd_sources()
 
 
 class BundledCrd(NamedTuple):

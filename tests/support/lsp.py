@@ -11,7 +11,7 @@ from chartgen.values.inputs import LoadedValues
 
 def list_check_findings(text: str, name: str = "values.yaml") -> list[tuple[str, int, str]]:
     """Return the code, line and message of each finding of `check`."""
-    found = pipeline.check(LoadedValues((source.read_text(text, name),)), Options()).findings
+    found = pipeline.run_pipeline(LoadedValues((source.read_text(text, name),)), Options()).findings
     return sorted((one.code, one.spans[0].line if one.spans else 1, diagnostics.format_message(one)) for one in found)
 
 

@@ -33,7 +33,10 @@ class OfficialRelease:
     @property
     def pinned_values(self) -> dict[str, Any]:
         """The values with the running images pinned, because chartgen defaults to newer images."""
-        return {**self.values, "global": {**charts.get_images(self.chart.defaults), **self.values.get("global", {})}}
+        return {
+            **self.values,
+            "global": {**charts.get_default_images(self.chart.defaults), **self.values.get("global", {})},
+        }
 
     def install(self, helm: Helm, directory: Path) -> list[Any]:
         """Install the release, and return its objects without hooks.
@@ -50,7 +53,7 @@ class OfficialRelease:
 def prepare_release(consul_version: str, values: Mapping[str, Any]) -> OfficialRelease:
     """Return a release of the official chart for a Consul version. Skip the test if that chart is not downloaded."""
     version = CHART_VERSIONS[consul_version]
-    path = charts.find_charts().get(version)
+    path = charts.find_official_charts().get(version)
     if path is None:
         pytest.skip(charts.describe_missing_chart(version))
     chart = charts.OfficialChart(path)

@@ -10,7 +10,7 @@ from chartgen.values.inputs import LoadedValues
 def check_pinned(text: str, version: str) -> tuple[Finding, ...]:
     """Return all findings for the text of a values file."""
     loaded = LoadedValues((source.read_text(text, "values.yaml"),))
-    return pipeline.check(loaded, Options(chart_version=version)).findings
+    return pipeline.run_pipeline(loaded, Options(chart_version=version)).findings
 
 
 def check_values(text: str, version: str) -> list[Finding]:

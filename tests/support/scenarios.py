@@ -173,7 +173,7 @@ def _draw_values(
 
 def _list_enum_values(node: Mapping[str, Any]) -> list[Any]:
     referenced = collect_referenced_definitions(node)
-    return [value for path, values in tree.walk([node, referenced]) if path[-1:] == ("enum",) for value in values]
+    return [value for path, values in tree.walk_tree([node, referenced]) if path[-1:] == ("enum",) for value in values]
 
 
 def _find_errors(scenario: Scenario) -> list[KeyPath]:

@@ -27,4 +27,4 @@ def test_tag_of_a_clone_is_recorded(tmp_path: Path) -> None:
 
     defaults = {"server": {}, "server.affinity": None}
     assert charts == [("1.0.0", "1.14.0", defaults, {"server.hidden": True}, {"server.affinity": True})]
-    assert chart_versions.parse_table(chart_versions.format_table(charts)) == charts
+    assert chart_versions.parse_chart_versions(chart_versions.format_chart_versions(charts)) == charts

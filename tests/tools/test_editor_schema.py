@@ -13,10 +13,10 @@ from chartgen.schema import bundled_paths, consul_versions, nodes
 from tests.support.sampling import sample_size
 from tools import schema_build
 
-READ = schema_build.load_sources(bundled_paths.SCHEMA)
+READ = schema_build.load_schema_sources(bundled_paths.SCHEMA)
 WHOLE = schema_build.build_values_schema(READ, consul_versions.get_newest_version().name)
 EDITORS = schema_build.build_editor_schema(WHOLE, READ["_removed"], READ["_words"]["names"])
-LEAVES = {leaf.path: leaf for leaf in schema_build.iter_leaves(WHOLE)}
+LEAVES = {leaf.path: leaf for leaf in schema_build.iter_schema_leaves(WHOLE)}
 PLAIN, BENT = jsonschema_rs.Draft7Validator(WHOLE), jsonschema_rs.Draft7Validator(EDITORS)
 
 # valid and invalid values

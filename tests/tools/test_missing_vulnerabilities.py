@@ -67,7 +67,7 @@ ENVOY = [
     ],
 )
 def test_record_becomes_a_row(affected: list[dict[str, Any]], row: tuple[str, str, tuple[str, ...]]) -> None:
-    (found,) = missing_vulnerabilities.parse_record(make_record("CVE-2027-1", affected))
+    (found,) = missing_vulnerabilities.parse_cve_record(make_record("CVE-2027-1", affected))
     assert (found.image, found.first_affected, found.fixed) == row
     # the printed text is a row of the table
     assert yaml.safe_load(str(found)) == {
@@ -83,10 +83,10 @@ def test_records_of_other_products_are_skipped() -> None:
         make_product("Tooling", "terraform-provider-consul", "1.0.0", "2.0.0"),
         {"vendor": "Red Hat", "product": "envoy", "versions": []},
     ]
-    assert [*missing_vulnerabilities.parse_record(make_record("CVE-2027-1", others))] == []
+    assert [*missing_vulnerabilities.parse_cve_record(make_record("CVE-2027-1", others))] == []
     # a record that was withdrawn
     assert [
-        *missing_vulnerabilities.parse_record(
+        *missing_vulnerabilities.parse_cve_record(
             {"cveMetadata": {"cveId": "CVE-2027-1"}, "containers": {"cna": {"rejectedReasons": []}}}
         )
     ] == []

@@ -22,7 +22,7 @@ from tools.official.__main__ import main
 from tools.official.charts import NAMESPACE, RELEASE, OfficialChart
 from tools.official.defaults import compare_defaults
 from tools.official.objects import compare_trial, run_trials
-from tools.official.report import format_report
+from tools.official.report import format_comparison_report
 from tools.official.trials import DEFAULTS, Trial, compile_trial, generate_trials
 
 CONSUL = consul_versions.get_newest_version().name
@@ -69,7 +69,7 @@ def write_official_chart(
 
 def list_report_rows(official: OfficialChart) -> list[str]:
     results = run_trials(official.path, CONSUL, select_trials())
-    text = format_report(official, CONSUL, compare_defaults(official.defaults, CONSUL), results)
+    text = format_comparison_report(official, CONSUL, compare_defaults(official.defaults, CONSUL), results)
     return [line.partition(": `execution error")[0] for line in text.splitlines() if line.startswith(("- ", "newFlag"))]
 
 
@@ -170,7 +170,7 @@ def test_archives_and_directories_are_found_by_version(tmp_path: Path, monkeypat
     archive = Path(shutil.make_archive(str(tmp_path / "chart"), "gztar", tmp_path, "consul"))
     archive.rename(downloads / "consul-1.9.0.tgz")
     monkeypatch.setenv(charts.DIRECTORY_VARIABLE, str(downloads))
-    assert [*charts.find_charts().items()] == [
+    assert [*charts.find_official_charts().items()] == [
         ("1.9.0", downloads / "consul-1.9.0.tgz"),
         ("1.10.0", downloads / "unpacked"),
     ]

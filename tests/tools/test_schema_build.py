@@ -20,10 +20,10 @@ from tests.support import engine
 from tests.support.paths import TESTS
 from tools import schema_build
 
-READ = schema_build.load_sources(bundled_paths.SCHEMA)
+READ = schema_build.load_schema_sources(bundled_paths.SCHEMA)
 WHOLE = schema_build.build_values_schema(READ, consul_versions.get_newest_version().name)
 EDITORS = schema_build.build_editor_schema(WHOLE, READ["_removed"], READ["_words"]["names"])
-LEAVES = {".".join(leaf.path): leaf for leaf in schema_build.iter_leaves(WHOLE)}
+LEAVES = {".".join(leaf.path): leaf for leaf in schema_build.iter_schema_leaves(WHOLE)}
 KNOWN = [line.split("\t") for line in (TESTS / "data" / "leaves.tsv").read_text(encoding="utf-8").splitlines()[1:]]
 EXAMPLES = sorted((bundled_paths.ROOT / "examples").glob("*.yaml"))
 
@@ -60,7 +60,7 @@ def walk_nodes(node: Any, path: tuple[str, ...] = ()) -> Iterator[tuple[tuple[st
 def test_every_official_value_exists_with_its_default() -> None:
     defaults = {
         ".".join(leaf.path): leaf.default
-        for leaf in schema_build.iter_leaves(schema_build.build_values_schema(READ, "2.0"))
+        for leaf in schema_build.iter_schema_leaves(schema_build.build_values_schema(READ, "2.0"))
     }
     assert {path: defaults.get(path) for path, _ in KNOWN} == {
         # images get newer patches
@@ -130,7 +130,7 @@ def test_runtime_shapes_have_no_descriptions() -> None:
 
 
 def test_reference_names_each_value() -> None:
-    text = schema_build.render_reference(WHOLE)
+    text = schema_build.render_values_reference(WHOLE)
     assert [path for path in LEAVES if f"| `{path}` |" not in text] == []
 
 

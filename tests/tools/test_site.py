@@ -4,14 +4,14 @@ from pathlib import Path
 
 import pytest
 
-from tools.site import BrokenLinkError, collect_sources
+from tools.site import BrokenLinkError, collect_site_sources
 
 
 def collect(root: Path, files: dict[str, str]) -> dict[str, str]:
     for name, text in files.items():
         (root / name).parent.mkdir(parents=True, exist_ok=True)
         (root / name).write_text(text, encoding="utf-8")
-    return {path.as_posix(): text for path, text in collect_sources(root).items()}
+    return {path.as_posix(): text for path, text in collect_site_sources(root).items()}
 
 
 def test_linked_files_outside_docs_become_pages(tmp_path: Path) -> None:

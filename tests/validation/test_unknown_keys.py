@@ -175,9 +175,9 @@ def test_free_form_maps_accept_any_key(values: dict[str, Any]) -> None:
 
 
 def test_case_difference_counts_as_one_edit() -> None:
-    assert suggest.find_closest("LOGJSON", ["logJSON", "logLevel"]) == "logJSON"
-    assert suggest.find_closest("infp", ["info", "debug"]) == "info"
-    assert suggest.find_closest("zzz", ["info", "debug"]) == ""
+    assert suggest.find_closest_name("LOGJSON", ["logJSON", "logLevel"]) == "logJSON"
+    assert suggest.find_closest_name("infp", ["info", "debug"]) == "info"
+    assert suggest.find_closest_name("zzz", ["info", "debug"]) == ""
 
 
 def test_synonyms_point_to_existing_values() -> None:

@@ -23,23 +23,23 @@ SECTIONS = {"a": {"b": {}}}
 
 def render_values(given: dict[str, Any]) -> RenderResult:
     found = check_sources([source.read_mapping(given)], strict=False)
-    return render.render(found.view, found.facts)
+    return render.render_components(found.view, found.facts)
 
 
 def test_only_the_leaf_is_recorded() -> None:
     seen = create_view({"a": {"b": {"c": 1, "d": [2]}}}, SECTIONS)
-    assert seen.reads.track(lambda: seen["a"]["b"]["c"]) == (1, {("a", "b", "c")})
-    assert seen.reads.track(lambda: seen["a"]["b"]["d"][0]) == (2, {("a", "b", "d")})
+    assert seen.reads.track_reads(lambda: seen["a"]["b"]["c"]) == (1, {("a", "b", "c")})
+    assert seen.reads.track_reads(lambda: seen["a"]["b"]["d"][0]) == (2, {("a", "b", "d")})
     # the absence of a key is also a read
-    assert seen.reads.track(lambda: seen["a"].get("x")) == (None, {("a", "x")})
-    assert seen.reads.track(lambda: list(seen["a"]["b"]))[1] == {("a", "b")}
+    assert seen.reads.track_reads(lambda: seen["a"].get("x")) == (None, {("a", "x")})
+    assert seen.reads.track_reads(lambda: list(seen["a"]["b"]))[1] == {("a", "b")}
 
 
 def test_reads_of_a_fact_count_for_each_caller() -> None:
     known = Facts(schema.create_values_view(schema.fill_removed_defaults(schema.load_defaults())))
-    first = known.values.reads.track(lambda: known.tls_init)[1]
+    first = known.values.reads.track_reads(lambda: known.tls_init)[1]
     assert ("global", "tls", "enabled") in first
-    assert known.values.reads.track(lambda: known.tls_init)[1] == first
+    assert known.values.reads.track_reads(lambda: known.tls_init)[1] == first
 
 
 def test_invalid_value_is_hidden_but_its_siblings_are_readable() -> None:

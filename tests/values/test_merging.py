@@ -211,7 +211,7 @@ def test_anchor_section_is_not_a_value(tmp_path: Path) -> None:
 
 def test_walk_yields_each_value_with_its_path() -> None:
     data = {"a": [1, {"b": None}], "c": {}}
-    assert list(tree.walk(data)) == [
+    assert list(tree.walk_tree(data)) == [
         ((), data),
         (("a",), data["a"]),
         (("a", 0), 1),

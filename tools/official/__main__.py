@@ -44,7 +44,7 @@ def _resolve_charts(names: Sequence[str]) -> list[Path]:
     """Return the paths of the charts given by path or version, or of all downloaded charts if `names` is empty."""
     if names:
         return [Path(name) if Path(name).exists() else _find_chart_by_version(name) for name in names]
-    if downloaded := charts.find_charts():
+    if downloaded := charts.find_official_charts():
         return [*downloaded.values()]
     raise click.UsageError(charts.describe_missing_chart())
 
@@ -53,7 +53,7 @@ def _find_chart_by_version(name: str) -> Path:
     """Return the path of a downloaded chart version. Raise `click.UsageError` if it is not downloaded."""
     if not name.replace(".", "").isdecimal():
         raise click.UsageError(f"{name} is neither an existing path nor a chart version")
-    if path := charts.find_charts().get(name):
+    if path := charts.find_official_charts().get(name):
         return path
     raise click.UsageError(charts.describe_missing_chart(name))
 
@@ -66,7 +66,7 @@ def _compare_chart(official: charts.OfficialChart, consul: str | None, files: Se
         # the official chart ignores the values that it lacks
         missing = [difference.path for difference in changed_defaults if difference.kind == "removed"]
         results = objects.run_trials(official.path, consul, [*trials.generate_trials(files, skipped=missing)])
-        click.echo(report.format_report(official, consul, changed_defaults, results, show_all=show_all))
+        click.echo(report.format_comparison_report(official, consul, changed_defaults, results, show_all=show_all))
     if _is_older_patch(official, consul):
         changed_defaults = [difference for difference in changed_defaults if difference.kind != "removed"]
     return not changed_defaults and not any(result.differences for result in results)

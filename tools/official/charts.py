@@ -28,15 +28,15 @@ class RenderError(Exception):
     """Raised when the official chart rejects the values or renders invalid manifests."""
 
 
-def get_directory() -> Path:
+def get_official_charts_directory() -> Path:
     """Return the directory of the official charts. It may not exist."""
     cache_home = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache")
     return Path(os.environ.get(DIRECTORY_VARIABLE) or cache_home / "chartgen-official-charts").absolute()
 
 
-def find_charts(directory: Path | None = None) -> dict[str, Path]:
+def find_official_charts(directory: Path | None = None) -> dict[str, Path]:
     """Return the archives and chart directories by chart version, oldest first. Skip other charts and prereleases."""
-    directory = directory or get_directory()
+    directory = directory or get_official_charts_directory()
     charts = {}
     for entry in sorted(directory.glob("*")):
         if entry.suffix == ".tgz" or (entry / "Chart.yaml").is_file():
@@ -48,7 +48,7 @@ def find_charts(directory: Path | None = None) -> dict[str, Path]:
 
 def describe_missing_chart(version: str = "") -> str:
     """Return the error message for a missing official chart, including the command that downloads it."""
-    directory = get_directory()
+    directory = get_official_charts_directory()
     subject, flag = (f"official chart {version}", f" --version {version}") if version else ("official chart", "")
     return (
         f"no {subject} in {directory}; set {DIRECTORY_VARIABLE} to another directory, or download the chart:\n"
@@ -56,7 +56,7 @@ def describe_missing_chart(version: str = "") -> str:
     )
 
 
-def get_images(defaults: Mapping[str, Any]) -> dict[str, Any]:
+def get_default_images(defaults: Mapping[str, Any]) -> dict[str, Any]:
     """Return the images in a chart's defaults, by their key under `global`."""
     global_values = defaults.get("global") or {}
     return {key: global_values[key] for key in IMAGE_KEYS if key in global_values}

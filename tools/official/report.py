@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from chartgen import schema
 from chartgen.schema import consul_versions
-from tools.official.charts import OfficialChart, get_images
+from tools.official.charts import OfficialChart, get_default_images
 from tools.official.defaults import DefaultDifference
 from tools.official.objects import CRD_KIND, PRESENT, TrialResult
 from tools.official.trials import DEFAULTS
@@ -17,7 +17,7 @@ _MAX_ROWS = 25
 _MAX_VALUE_LENGTH = 160
 
 
-def format_report(
+def format_comparison_report(
     official: OfficialChart,
     consul_version: str,
     defaults: Sequence[DefaultDifference],
@@ -124,7 +124,7 @@ def _format_rejections(errors: Sequence[tuple[str, str]]) -> list[str]:
 
 def _describe_version_differences(official: OfficialChart, consul_version: str) -> Iterator[str]:
     """Yield a line for each default image that differs, and a line with both charts' Kubernetes versions."""
-    for key, image in get_images(official.defaults).items():
+    for key, image in get_default_images(official.defaults).items():
         chartgen_image = schema.load_defaults()["global"][key]
         if image != chartgen_image:
             yield f"`global.{key}`: official `{image}`, chartgen `{chartgen_image}`"

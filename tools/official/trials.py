@@ -16,7 +16,7 @@ from chartgen.findings.hints import REMOVED, Edit
 from chartgen.schema import consul_versions, nodes
 from chartgen.schema.chart_versions import is_chartgen_only
 from chartgen.values import source, tree
-from tools.official.charts import get_images
+from tools.official.charts import get_default_images
 
 DEFAULTS = "the defaults"
 # how many alternatives are tried for each value
@@ -61,7 +61,7 @@ def compile_trial(
 
     The values gain the official chart's images, and the prerequisites that the hints of findings suggest.
     """
-    global_values = {**get_images(official_defaults), **(trial.values.get("global") or {})}
+    global_values = {**get_default_images(official_defaults), **(trial.values.get("global") or {})}
     values = stringify_embedded_values({**trial.values, "global": global_values}, official_defaults)
     outcome = _compile_leniently(values, consul_version)
     for _ in range(_MAX_FIX_ROUNDS if trial.path else 0):
@@ -77,7 +77,7 @@ def compile_trial(
 def stringify_embedded_values(values: Mapping[str, Any], official_defaults: Mapping[str, Any]) -> Mapping[str, Any]:
     """Write maps and lists as strings where the official chart requires that, such as in `server.tolerations`."""
     formats = schema.load_embedded_formats()
-    for path, value in [*tree.walk(values)]:
+    for path, value in [*tree.walk_tree(values)]:
         name = "".join("[]" if isinstance(key, int) else f".{key}" for key in path).lstrip(".")
         takes_collection = isinstance(tree.get_value(official_defaults, path), Mapping | list)
         if name in formats and isinstance(value, Mapping | list) and not takes_collection:

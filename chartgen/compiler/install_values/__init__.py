@@ -158,7 +158,7 @@ def render_with_expressions(
         if path in _NAME_PATHS:
             constraints.schemas[path] = [_NAME_SCHEMA]
     view = schema.create_values_view(complete)
-    return render.render(view, Facts(view), only, kube_version, templates.get_environment())
+    return render.render_components(view, Facts(view), only, kube_version, templates.get_environment())
 
 
 def attach_template_data(documents: Sequence[Document], installed: Sequence[Document]) -> Iterator[Document]:

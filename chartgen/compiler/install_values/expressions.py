@@ -18,7 +18,7 @@ _AS_YAML = 'include "consul.yaml" '
 _STRING = re.compile(r'"(?:[^"\\]|\\.)*"')
 
 
-def to_expression(data: Any) -> str:
+def to_go_expression(data: Any) -> str:
     """Return the Go expression for data that may contain install-time values, such as `(list "a" $.Values.b)`."""
     data = collapse_map(data)
     if isinstance(data, InstallValue):
@@ -28,9 +28,9 @@ def to_expression(data: Any) -> str:
     if isinstance(data, str):
         return placeholders.convert_to_go_expression(data)
     if isinstance(data, dict):
-        return f"(dict {' '.join(f'{to_expression(key)} {to_expression(item)}' for key, item in data.items())})"
+        return f"(dict {' '.join(f'{to_go_expression(key)} {to_go_expression(item)}' for key, item in data.items())})"
     if isinstance(data, (list, tuple)):
-        return f"(list {' '.join(map(to_expression, data))})"
+        return f"(list {' '.join(map(to_go_expression, data))})"
     return json.dumps(data)
 
 
@@ -63,7 +63,7 @@ def merge_maps(*maps: Any) -> InstallValue:
     for operand in operands:
         entries |= resolve_build_values(operand) or {}
     arguments = " ".join(
-        f"({operand.go} | default dict)" if isinstance(operand, InstallValue) else to_expression(operand)
+        f"({operand.go} | default dict)" if isinstance(operand, InstallValue) else to_go_expression(operand)
         for operand in operands
     )
     first = next(iter_install_values(operands))
@@ -116,14 +116,14 @@ def omit_null_entries(data: Any) -> Any:
     late_expressions = {key: go for key, item in data.items() if (go := _get_expression(item))}
     if late_expressions and len(late_expressions) == len(data):
         # without any entry, a block map would be null instead of empty
-        entries = " ".join(f"{to_expression(key)} {go}" for key, go in late_expressions.items())
+        entries = " ".join(f"{to_go_expression(key)} {go}" for key, go in late_expressions.items())
         return make_placeholder(f"{_AS_YAML}(dict {entries})", plain=True, yields="line")
     rewritten = {}
     for key, item in data.items():
         if key in late_expressions:
             rewritten[
                 placeholders.make_entries_key(
-                    f'include "consul.entry" (list {to_expression(key)} {late_expressions[key]})'
+                    f'include "consul.entry" (list {to_go_expression(key)} {late_expressions[key]})'
                 )
             ] = ""
         else:
@@ -143,7 +143,7 @@ def format_template_output(value: Any) -> Any:
     """Return the string that a template outputs for an `{{ expression }}`."""
     if isinstance(value, InstallValue) and value.yields in ("line", "lines"):
         return Markup(value)
-    return scalar.finalize(insert_placeholders(value))
+    return scalar.format_expression_result(insert_placeholders(value))
 
 
 def rewrite_json_strings(text: str) -> str:

@@ -13,7 +13,7 @@ from chartgen.compiler.install_values.expressions import (
     prepare_for_json,
     resolve_build_values,
     rewrite_json_strings,
-    to_expression,
+    to_go_expression,
 )
 from chartgen.compiler.install_values.value import NEEDED_AT_BUILD, Constraints, InstallValue, iter_install_values
 from chartgen.render import scalar
@@ -70,7 +70,7 @@ def _trim_characters(value: InstallValue, characters: str) -> InstallValue:
 def _format_shell_lines(value: InstallValue, before: Any, after: Any = "", globs: bool = True) -> InstallValue:
     """Implement the `sh_lines` filter for an install-time list."""
     quote = quote_go_string("consul.sh" if globs else "consul.shNoglob")
-    go = format_include("each", value.go, to_expression(before), to_expression(after), quote)
+    go = format_include("each", value.go, to_go_expression(before), to_go_expression(after), quote)
     return value.derive(go, FILTERS["sh_lines"](value.at_build or [], "", ""), before, after, yields="lines")
 
 

@@ -13,7 +13,7 @@ from chartgen.compiler.install_values.expressions import (
     NOT_NULL,
     format_template_output,
     resolve_build_values,
-    to_expression,
+    to_go_expression,
     update_map,
 )
 from chartgen.compiler.install_values.value import UNSET_AT_BUILD, InstallValue
@@ -28,7 +28,7 @@ def evaluate_or(left: Any, right: Callable[[], Any]) -> Any:
         return left or right()
     fallback = right()
     return left.derive(
-        f"({left.go} | default {to_expression(fallback)})", left.at_build or resolve_build_values(fallback), fallback
+        f"({left.go} | default {to_go_expression(fallback)})", left.at_build or resolve_build_values(fallback), fallback
     )
 
 
@@ -37,7 +37,7 @@ def evaluate_conditional(test: Any, yes: Callable[[], Any], no: Callable[[], Any
     if not isinstance(test, InstallValue) or not isinstance(test.at_build, bool):
         return yes() if test else no()
     if_true, if_false = yes(), no()
-    go = f"(ternary {to_expression(if_true)} {to_expression(if_false)} (not (empty {test.go})))"
+    go = f"(ternary {to_go_expression(if_true)} {to_go_expression(if_false)} (not (empty {test.go})))"
     return test.derive(go, resolve_build_values(if_true if test.at_build else if_false), if_true, if_false)
 
 

@@ -25,13 +25,13 @@ def check_pinned_values(
     pin = chart_pin.resolve_pin(options.chart_version or "")
     user = values.merge_sources(loaded.sources)
     with consul_versions.use_consul_version(pin.nearest_supported.name, explicit=False):
-        described, key_findings = keys.check_keys(user, loaded.sources, pin)
+        described, key_findings = keys.check_pinned_keys(user, loaded.sources, pin)
         merged = MergedValues(loaded.sources, described, merging.apply_defaults(described, _load_defaults(pin)))
         checked = run_stages(merged, loaded, options)
-        findings = relevance.select_findings(checked.findings, user, pin, read_errors=loaded.findings)
+        findings = relevance.select_relevant_findings(checked.findings, user, pin, read_errors=loaded.findings)
     if all(finding.about != "other file" for finding in findings):
         spans = (options.chart_version_span,) if options.chart_version_span else ()
-        findings = [*key_findings, *findings, *notes.explain_pin(pin, spans)]
+        findings = [*key_findings, *findings, *notes.explain_pinned_version(pin, spans)]
         if checked.is_readable:
             findings += upgrades.report_outdated_chart(pin, checked, spans)
     # errors that became warnings can now be ignored, and secrets must be redacted in all values

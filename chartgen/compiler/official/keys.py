@@ -21,7 +21,7 @@ _OPEN_MAPS = ("resources", "securityContext")
 _MAX_LISTED_KEYS = 12
 
 
-def check_keys(
+def check_pinned_keys(
     user: Mapping[str, Any], sources: Sequence[Source], pin: ChartPin
 ) -> tuple[Mapping[str, Any], list[Finding]]:
     """Check keys against the pinned chart. Return the values left for schema validation, and the findings."""
@@ -38,7 +38,7 @@ def get_table_path(path: KeyPath) -> KeyPath:
     return (path[0], "defaults", *path[3:]) if path[:2] in _GATEWAY_LISTS and len(path) > 2 else path
 
 
-def is_in_chart(path: KeyPath, pin: ChartPin) -> bool:
+def is_key_in_chart(path: KeyPath, pin: ChartPin) -> bool:
     """Return whether the pinned chart may read a key.
 
     The result is False if the key or one of its parents exists only in chartgen or in other chart versions.
@@ -55,7 +55,7 @@ def is_in_chart(path: KeyPath, pin: ChartPin) -> bool:
 def suggest_key(path: KeyPath, pin: ChartPin) -> str:
     """Return the hint for an unknown key, based on the keys of its section in the pinned chart."""
     siblings = _list_pinned_keys(get_table_path(path)[:-1], pin)
-    if closest := suggest.find_closest(str(path[-1]), siblings):
+    if closest := suggest.find_closest_name(str(path[-1]), siblings):
         return f"did you mean {format_path((*path[:-1], closest))}?"
     return f"available keys: {', '.join(siblings)}" if 0 < len(siblings) <= _MAX_LISTED_KEYS else ""
 
@@ -153,7 +153,7 @@ def _report_non_string(path: KeyPath, value: Any, effective: Mapping[str, Any], 
         expected="a string",
         hint=f"use a block scalar: write `{path[-1]}: |` and indent the content below it",
     )
-    return finding if chart_versions.is_in_use(path, effective) else replace(finding, weight="unwise")
+    return finding if chart_versions.is_key_in_use(path, effective) else replace(finding, weight="unwise")
 
 
 def _report_chartgen_only(path: KeyPath) -> Finding:

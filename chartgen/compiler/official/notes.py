@@ -8,7 +8,7 @@ from chartgen.schema import chart_versions
 from chartgen.schema.chart_pin import ChartPin
 
 
-def explain_pin(pin: ChartPin, spans: tuple[Span, ...]) -> Iterator[Finding]:
+def explain_pinned_version(pin: ChartPin, spans: tuple[Span, ...]) -> Iterator[Finding]:
     """Yield notes on how a pinned chart version was resolved and which checks were skipped."""
     if pin.resolution == "unknown":
         message = (
@@ -42,7 +42,7 @@ def _describe_resolution(pin: ChartPin) -> str:
 
 
 def _suggest_version(text: str) -> str:
-    charts = [v for v in chart_versions.list_versions() if chart_versions.get_consul_version(v) == text]
+    charts = [v for v in chart_versions.list_chart_versions() if chart_versions.get_consul_version(v) == text]
     if charts:
         return f"{text} is a Consul version; chart {charts[-1]} installs it"
     return "use the version in the CHART column of `helm list`, or one from `helm search repo consul --versions`"

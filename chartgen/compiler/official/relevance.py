@@ -53,7 +53,7 @@ _RULES_BY_FIRST_CHART = {
 _FIRST_CHARTS = {code: version for version, codes in _RULES_BY_FIRST_CHART.items() for code in codes}
 
 
-def select_findings(
+def select_relevant_findings(
     findings: Iterable[Finding], user: Mapping[str, Any], pin: ChartPin, *, read_errors: Sequence[Finding]
 ) -> list[Finding]:
     """Return the findings that apply to the pinned chart, downgrading unverified errors to warnings."""
@@ -90,7 +90,7 @@ def _adapt_structure_finding(finding: Finding, pin: ChartPin) -> Finding:
     if finding.code != "unknown-key":
         return _downgrade_to_warning(finding, pin) if pin.is_before(FIRST_CHART_WITH_RULES) else finding
     targets = [finding.meant, *(edit.path for edits in _get_alternatives(finding) for edit in edits)]
-    is_misleading = not all(keys.is_in_chart(target, pin) for target in targets)
+    is_misleading = not all(keys.is_key_in_chart(target, pin) for target in targets)
     # without a target, the hint for a key in a section offers the current chart's keys, or a patch
     if is_misleading or (not any(targets) and len(finding.path) > 1 and pin.reads(finding.path[:-1])):
         finding = replace(finding, hint=keys.suggest_key(finding.path, pin), fix=None, meant=())
@@ -99,7 +99,7 @@ def _adapt_structure_finding(finding: Finding, pin: ChartPin) -> Finding:
 
 def _is_relevant_to_pin(finding: Finding, user: Mapping[str, Any], pin: ChartPin) -> bool:
     """Return whether a finding from a rule or manifest check can apply to the pinned chart."""
-    if finding.code in _NEVER_RELEVANT or not keys.is_in_chart(finding.path, pin):
+    if finding.code in _NEVER_RELEVANT or not keys.is_key_in_chart(finding.path, pin):
         return False
     if finding.code == "value-template-malformed" and _OFFICIAL_TEMPLATE.search(
         str(tree.get_value(user, finding.path))
@@ -141,7 +141,9 @@ def _get_alternatives(finding: Finding) -> Sequence[tuple[Edit, ...]]:
 
 
 def _list_usable_alternatives(finding: Finding, pin: ChartPin) -> list[tuple[Edit, ...]]:
-    return [edits for edits in _get_alternatives(finding) if all(keys.is_in_chart(edit.path, pin) for edit in edits)]
+    return [
+        edits for edits in _get_alternatives(finding) if all(keys.is_key_in_chart(edit.path, pin) for edit in edits)
+    ]
 
 
 def _restrict_hint(finding: Finding, pin: ChartPin) -> Finding:

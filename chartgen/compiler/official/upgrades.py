@@ -20,7 +20,7 @@ _CONTROL_PLANE, _DATAPLANE = "global.imageK8S", "global.imageConsulDataplane"
 
 def find_upgrade_path(version: str, *, enterprise: bool = False) -> list[str]:
     """Return the chart versions to install, in order, to get from a recorded version to the newest."""
-    versions = chart_versions.list_versions()
+    versions = chart_versions.list_chart_versions()
     later = [other for other in versions if parse_version_number(other) > parse_version_number(version)]
     newest_by_consul = {_get_consul_minor(other): other for other in later}
     stops = upgrade_path.plan_upgrade_path(
@@ -41,7 +41,7 @@ def report_outdated_chart(pin: ChartPin, checked: CheckResult, spans: tuple[Span
     ]
     assessed = {key: image for key, image in images.items() if key not in unassessed}
     vulnerabilities = _find_vulnerabilities(assessed, effective)
-    path = find_upgrade_path(pin.version, enterprise=any(map(image_versions.is_enterprise, images.values())))
+    path = find_upgrade_path(pin.version, enterprise=any(map(image_versions.is_enterprise_image, images.values())))
     if not vulnerabilities and not path:
         return
     defaults = chart_versions.get_default((), pin.version)

@@ -11,8 +11,8 @@ from chartgen.discovery.gitops.releases import (
     Chart,
     Release,
     collect_deployments,
-    find_from_root,
-    format_label,
+    find_path_from_root,
+    format_deployment_name,
     identify_git_chart,
     identify_versioned_chart,
     match_files,
@@ -27,7 +27,7 @@ from chartgen.discovery.yaml_nodes import Node, build_node_layers, get_first_set
 def read_deployments(repository: Repository) -> Discovery:
     """Return the Consul deployments that Argo CD Applications and ApplicationSets declare."""
     manifests = ManifestReader(repository, dict.fromkeys(("Application", "ApplicationSet"), "argoproj.io"))
-    objects = [item for build in OverlayBuilder(manifests).build_remaining() for item in build]
+    objects = [item for build in OverlayBuilder(manifests).build_root_overlays() for item in build]
     releases = [release for item in objects for release in _read_releases(repository, item)]
     return collect_deployments(repository, releases, manifests.findings)
 
@@ -45,7 +45,7 @@ def _read_releases(repository: Repository, item: KubernetesObject) -> Iterator[R
             release = source.get("helm", "releaseName")
             deployment = Deployment(
                 "argocd",
-                format_label("Application", name) if name else format_label(item.kind, item.name),
+                format_deployment_name("Application", name) if name else format_deployment_name(item.kind, item.name),
                 item.span,
                 release=release.text if release.value or release.unknown else name,
                 namespace=get_first_set(source.get("helm", "namespace"), spec.get("destination", "namespace")).text,
@@ -99,7 +99,7 @@ def _resolve_values_files(repository: Repository, path: Node, chart: Chart) -> l
         name = (
             repository.resolve(repository.root, relative)
             if is_glob
-            else find_from_root(repository, relative, path.document.name)
+            else find_path_from_root(repository, relative, path.document.name)
         )
     else:
         name = repository.resolve(chart, text) if isinstance(chart, str) else None

@@ -11,8 +11,8 @@ from chartgen.discovery.gitops.releases import (
     Chart,
     Release,
     collect_deployments,
-    find_from_root,
-    format_label,
+    find_path_from_root,
+    format_deployment_name,
     identify_git_chart,
     identify_versioned_chart,
 )
@@ -50,7 +50,7 @@ class _HelmRelease:
         target = self._spec.get("targetNamespace")
         deployment = Deployment(
             "flux",
-            format_label("HelmRelease", self._item.name),
+            format_deployment_name("HelmRelease", self._item.name),
             self._item.span,
             release=self._compute_release_name(),
             namespace=target.text if target.value or target.unknown else self._namespace,
@@ -122,7 +122,9 @@ class _HelmRelease:
     def _find_chart_file(self, file: Node) -> str | None:
         is_packaged = self._chart_spec.get("sourceRef", "kind").text == "HelmRepository"
         return (
-            find_from_root(self._repository, file.text, file.document.name) if file.text and not is_packaged else None
+            find_path_from_root(self._repository, file.text, file.document.name)
+            if file.text and not is_packaged
+            else None
         )
 
     def _read_layers(self) -> Iterator[Layer]:
@@ -137,7 +139,7 @@ class _HelmRelease:
     def _read_values_reference(self, reference: Node) -> Layer:
         """Return the layer for one `valuesFrom` entry, which refers to a ConfigMap or Secret."""
         source, key, target = self._find_object(reference), _get_values_key(reference), reference.get("targetPath")
-        segments = self._objects.read_entry(source, key) if source else None
+        segments = self._objects.read_data_entry(source, key) if source else None
         if source is None or segments is None:
             label = f"{reference.get('kind').text or 'the source'} {reference.get('name').text or 'of the values'}"
             segments = [Segment(None, reference.span, f"{label} cannot be read from the repository")]

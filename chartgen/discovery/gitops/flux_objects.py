@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from chartgen.discovery.gitops.kubernetes_objects import KubernetesObject, ManifestReader
 from chartgen.discovery.gitops.overlays import Objects, OverlayBuilder
-from chartgen.discovery.gitops.releases import find_from_root
+from chartgen.discovery.gitops.releases import find_path_from_root
 from chartgen.discovery.gitops.substitution import Variables
 from chartgen.discovery.repository import Repository, get_directory
 from chartgen.discovery.segments import Segment
@@ -34,14 +34,14 @@ class FluxObjects:
         self.repository, self.manifests = repository, ManifestReader(repository, _GROUPS)
         builder = OverlayBuilder(self.manifests)
         self.builds: list[Build] = []
-        for item in (item for objects in builder.build_remaining() for item in objects):
+        for item in (item for objects in builder.build_root_overlays() for item in objects):
             spec = item.node.get("spec")
             path = spec.get("path").text if item.kind == "Kustomization" else None
             # the root is skipped because it usually is the root of another repository
-            directory = path and path.strip("./") and find_from_root(repository, path, spec.document.name)
+            directory = path and path.strip("./") and find_path_from_root(repository, path, spec.document.name)
             if directory:
                 self.builds.append(Build(builder.build_flux_path(directory, spec), item))
-        self.builds += map(Build, builder.build_remaining())
+        self.builds += map(Build, builder.build_root_overlays())
         self._by_name: dict[tuple[str | None, str | None], list[tuple[Build, KubernetesObject]]] = {}
         for build in self.builds:
             for item in build.objects:
@@ -80,7 +80,7 @@ class FluxObjects:
     def _read_variable_source(self, source: KubernetesObject) -> Iterator[tuple[str, Segment]]:
         """Yield (name, value) for each entry of a ConfigMap or Secret. A Secret's values are unknown."""
         for key in (*source.node.get("data").entries, *source.node.get("stringData").entries):
-            segments = Variables().substitute_text(self.read_entry(source, key) or [])
+            segments = Variables().substitute_text(self.read_data_entry(source, key) or [])
             # a Secret's text must not reach the report
             is_known = len(segments) == 1 and source.kind == "ConfigMap"
             yield (
@@ -90,7 +90,7 @@ class FluxObjects:
                 else Segment(None, source.node.span, f"the value is in {source.kind} {source.name}"),
             )
 
-    def read_entry(self, source: KubernetesObject, key: str) -> list[Segment] | None:
+    def read_data_entry(self, source: KubernetesObject, key: str) -> list[Segment] | None:
         """Return an entry of a ConfigMap or Secret, or None if it is missing or encrypted."""
         if name := get_generator_file(source, key):
             return read_segments(self.repository, name)

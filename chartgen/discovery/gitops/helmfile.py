@@ -5,12 +5,12 @@ from collections.abc import Iterator
 from pathlib import PurePosixPath
 
 from chartgen.discovery.deployment import Deployment, Discovery, Layer
-from chartgen.discovery.gitops.helmfile_state import State, load_states
+from chartgen.discovery.gitops.helmfile_state import HelmfileState, load_states
 from chartgen.discovery.gitops.releases import (
     Chart,
     Release,
     collect_deployments,
-    format_label,
+    format_deployment_name,
     identify_versioned_chart,
 )
 from chartgen.discovery.gitops.templates import expand_template
@@ -59,7 +59,7 @@ def _is_helmfile(repository: Repository, name: str) -> bool:
     return PurePosixPath(name).name.startswith("helmfile") or "helmfile.d/" in name
 
 
-def _load_environments(repository: Repository, name: str) -> Iterator[State]:
+def _load_environments(repository: Repository, name: str) -> Iterator[HelmfileState]:
     """Yield the states of each declared environment, or of `default` if there are none."""
     defaults = list(load_states(repository, name, "default"))
     declared = [key for state in defaults for part in state.parts for key in part.get("environments").entries]
@@ -67,14 +67,14 @@ def _load_environments(repository: Repository, name: str) -> Iterator[State]:
         yield from defaults if environment == "default" else load_states(repository, name, environment)
 
 
-def _read_releases(state: State) -> Iterator[Release]:
-    for entry in state.collect("releases"):
+def _read_releases(state: HelmfileState) -> Iterator[Release]:
+    for entry in state.collect_items("releases"):
         release = _HelmfileRelease(state, _inherit_templates(state, entry))
         if release.is_installed():
             yield release.read_release()
 
 
-def _inherit_templates(state: State, entry: Node, parents: tuple[str, ...] = ()) -> Node:
+def _inherit_templates(state: HelmfileState, entry: Node, parents: tuple[str, ...] = ()) -> Node:
     """Complete a release with the templates that it inherits. Inherited lists come before its own items."""
     fields = dict(entry.entries)
     for parent in reversed(entry.get("inherit").items):
@@ -94,7 +94,7 @@ def _inherit_templates(state: State, entry: Node, parents: tuple[str, ...] = ())
 class _HelmfileRelease:
     """An entry of `releases` in one environment."""
 
-    def __init__(self, state: State, entry: Node) -> None:
+    def __init__(self, state: HelmfileState, entry: Node) -> None:
         self._state, self._repository, self._entry = state, state.repository, entry
         self._fields = {key.capitalize(): entry.get(key) for key in ("name", "namespace", "chart", "labels")}
         self._fields = {key: self._expand_templates(node) for key, node in self._fields.items()}
@@ -119,7 +119,7 @@ class _HelmfileRelease:
         overrides = [node for part in self._state.parts if (node := part.get("namespace")).is_set]
         deployment = Deployment(
             "helmfile",
-            format_label("releases", name) + ("" if environment == "default" else f" in {environment}"),
+            format_deployment_name("releases", name) + ("" if environment == "default" else f" in {environment}"),
             self._entry.span,
             release=name,
             namespace=(overrides[-1] if overrides else self._fields["Namespace"]).text,
@@ -138,7 +138,7 @@ class _HelmfileRelease:
         if directory and self._repository.is_file(f"{directory}/Chart.yaml"):
             return directory
         alias, _, name = chart.partition("/")
-        urls = {entry.get("name").text: entry.get("url").text for entry in self._state.collect("repositories")}
+        urls = {entry.get("name").text: entry.get("url").text for entry in self._state.collect_items("repositories")}
         url = urls.get(alias)
         return identify_versioned_chart(name if url else chart, url, version)
 

@@ -20,7 +20,7 @@ _RELEASE_FIELDS = {name: f"{{{{ .Release.{name} }}}}" for name in ("Name", "Name
 
 
 @dataclass
-class State:
+class HelmfileState:
     """A helmfile in one environment. Its paths are relative to `directory`, even in bases."""
 
     repository: Repository
@@ -33,7 +33,7 @@ class State:
     # the input of templates, as `.Values`
     values: Node = field(default_factory=lambda: Node(Document("", [])).with_children({}))
 
-    def collect(self, key: str) -> list[Node]:
+    def collect_items(self, key: str) -> list[Node]:
         """Return the items of the top-level list `key` from every document of the helmfile."""
         return [item for part in self.parts for item in part.get(key).items]
 
@@ -56,7 +56,7 @@ class State:
         segments = read_segments(self.repository, name)
         if name.endswith(".gotmpl"):
             segments = expand_template(segments, self.build_context(release))
-        return hide_secret_references(segments)
+        return mark_secret_references_unknown(segments)
 
     def read_values(self, entries: Iterable[Node]) -> Iterator[Node]:
         """Yield the maps of a list of state values, each of which is inline or in a file."""
@@ -64,7 +64,7 @@ class State:
             names = filter(None, self.resolve_files(entry))
             yield from [entry] if entry.entries else (Node(Document(name, self.expand_file(name))) for name in names)
 
-    def load(self, name: str, parents: tuple[str, ...] = ()) -> None:
+    def load_file(self, name: str, parents: tuple[str, ...] = ()) -> None:
         """Load a helmfile's documents and bases. Each document is rendered with the values loaded before it."""
         self._merge_values()
         file = TextFile(name, self.repository.read_text(name) or "")
@@ -74,7 +74,7 @@ class State:
             part = self._render_document(name, segments)
             for base in (base for path in part.get("bases").items for base in self.resolve_files(path)):
                 if base and base not in (*parents, name):
-                    self.load(base, (*parents, name))
+                    self.load_file(base, (*parents, name))
             self.parts.append(part)
             if any(part.get(key).is_set for key in ("bases", "environments", "values")):
                 self._merge_values()
@@ -82,31 +82,34 @@ class State:
                 self.parts[-1] = self._render_document(name, segments)
 
     def _render_document(self, name: str, segments: list[Segment]) -> Node:
-        return Node(Document(name, hide_secret_references(expand_template(segments, self.build_context()))))
+        return Node(Document(name, mark_secret_references_unknown(expand_template(segments, self.build_context()))))
 
     def _merge_values(self) -> None:
         """Merge the top-level, environment and parent values into `self.values`."""
         environments = [part.get("environments", self.environment) for part in self.parts]
-        entries = [*self.collect("values"), *(entry for node in environments for entry in node.get("values").items)]
+        entries = [
+            *self.collect_items("values"),
+            *(entry for node in environments for entry in node.get("values").items),
+        ]
         for values in self.read_values([*entries, *self.overrides]):
             self.values = merge_nodes(self.values, values) if values.entries else self.values
 
 
 def load_states(
     repository: Repository, name: str, environment: str, overrides: Iterable[Node] = (), parents: tuple[str, ...] = ()
-) -> Iterator[State]:
+) -> Iterator[HelmfileState]:
     """Yield the state of a helmfile, and then the states of the helmfiles that it lists."""
-    state = State(repository, get_directory(name), environment, list(overrides))
-    state.load(name)
+    state = HelmfileState(repository, get_directory(name), environment, list(overrides))
+    state.load_file(name)
     yield state
-    for entry in state.collect("helmfiles"):
+    for entry in state.collect_items("helmfiles"):
         values = list(state.read_values(entry.get("values").items))
         for nested in state.resolve_files(entry.get("path") if entry.entries else entry):
             if nested and nested not in (*parents, name):
                 yield from load_states(repository, nested, environment, values, (*parents, name))
 
 
-def hide_secret_references(segments: Iterable[Segment]) -> list[Segment]:
+def mark_secret_references_unknown(segments: Iterable[Segment]) -> list[Segment]:
     """Make references such as `ref+vault://path` unknown. helmfile resolves them in all values."""
     pattern = r"""(?:secret)?ref\+\w+://[^\s"']*"""
     return replace_matches(

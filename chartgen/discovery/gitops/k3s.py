@@ -5,7 +5,12 @@ from collections.abc import Iterator, Sequence
 from chartgen.discovery.deployment import Deployment, Discovery, Layer
 from chartgen.discovery.gitops.kubernetes_objects import KubernetesObject, ManifestReader
 from chartgen.discovery.gitops.overlays import OverlayBuilder
-from chartgen.discovery.gitops.releases import Release, collect_deployments, format_label, identify_versioned_chart
+from chartgen.discovery.gitops.releases import (
+    Release,
+    collect_deployments,
+    format_deployment_name,
+    identify_versioned_chart,
+)
 from chartgen.discovery.gitops.substitution import Variables
 from chartgen.discovery.layers import build_unknown_layer, parse_assignment_layer
 from chartgen.discovery.repository import Repository
@@ -16,7 +21,7 @@ from chartgen.discovery.yaml_nodes import Node, build_node_layers
 def read_deployments(repository: Repository) -> Discovery:
     """Return the Consul deployments that HelmChart objects declare, with their HelmChartConfig overrides."""
     manifests = ManifestReader(repository, dict.fromkeys(("HelmChart", "HelmChartConfig"), "helm.cattle.io"))
-    objects = [item for build in OverlayBuilder(manifests).build_remaining() for item in build]
+    objects = [item for build in OverlayBuilder(manifests).build_root_overlays() for item in build]
     releases = [_read_release(item, objects) for item in objects if item.kind == "HelmChart"]
     return collect_deployments(repository, releases, manifests.findings)
 
@@ -33,7 +38,7 @@ def _read_release(item: KubernetesObject, objects: Sequence[KubernetesObject]) -
     return Release(
         Deployment(
             "k3s",
-            format_label("HelmChart", item.name),
+            format_deployment_name("HelmChart", item.name),
             item.span,
             release=item.name,
             namespace=namespace,

@@ -10,7 +10,7 @@ from chartgen.discovery.gitops.releases import (
     Chart,
     Release,
     collect_deployments,
-    format_label,
+    format_deployment_name,
     identify_versioned_chart,
 )
 from chartgen.discovery.layers import build_unknown_layer, read_file_layer
@@ -57,7 +57,7 @@ def _read_release(repository: Repository, entry: Node, kustomization: Node) -> R
     directory = get_directory(kustomization.document.name)
     release = entry.get("releaseName").text or (None if entry.get("nameTemplate").is_set else "release-name")
     namespace = get_first_set(_get_field(entry, "namespace"), kustomization.get("namespace")).text
-    name = format_label("helmCharts", _get_field(entry, "name").text)
+    name = format_deployment_name("helmCharts", _get_field(entry, "name").text)
     files = (_get_field(entry, "valuesFile"), *entry.get("additionalValuesFiles").items)
     return Release(
         Deployment("kustomize", name, entry.span, release=release, namespace=namespace),

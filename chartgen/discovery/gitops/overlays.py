@@ -39,7 +39,7 @@ class OverlayBuilder:
         # the files and directories that are part of another build
         self._included: set[str] = set()
 
-    def build_remaining(self) -> list[Objects]:
+    def build_root_overlays(self) -> list[Objects]:
         """Return the objects of each kustomization and manifest that no other build includes."""
         builds = {directory: self._build_kustomization(directory) for directory in self._kustomizations}
         for name in (*self._manifest_files, *self._manifests.find_chart_templates()):

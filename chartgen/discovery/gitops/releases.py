@@ -9,7 +9,7 @@ from typing import NamedTuple
 from chartgen.discovery import charts
 from chartgen.discovery.charts import ChartIdentity
 from chartgen.discovery.deployment import Deployment, Discovery, Layer
-from chartgen.discovery.local_charts import find_chart_uses, may_contain_consul
+from chartgen.discovery.local_charts import can_contain_consul, find_chart_uses
 from chartgen.discovery.repository import Repository
 from chartgen.discovery.yaml_nodes import Node
 from chartgen.findings import Finding
@@ -46,9 +46,9 @@ def _build_deployments(repository: Repository, release: Release) -> Iterator[Dep
     """Yield a deployment for each instance of HashiCorp's chart that a release installs."""
     deployment, chart, read_layers, values_files = release
     files = deployment.files.union(filter(None, values_files))
-    if isinstance(chart, str) and may_contain_consul(repository, chart):
+    if isinstance(chart, str) and can_contain_consul(repository, chart):
         for use in find_chart_uses(repository, chart, tuple(read_layers())):
-            yield use.complete(replace(deployment, files=files))
+            yield use.fill_deployment(replace(deployment, files=files))
     elif isinstance(chart, ChartIdentity) and chart.kind in ("official", "uncertain"):
         layers = tuple(read_layers())
         if charts.is_consul_release(repository, chart, layers):
@@ -69,11 +69,11 @@ def _make_deduplication_key(deployment: Deployment) -> str:
 
 def _is_other_chart(repository: Repository, chart: Chart) -> bool:
     if isinstance(chart, str):
-        return not may_contain_consul(repository, chart)
+        return not can_contain_consul(repository, chart)
     return chart is not None and chart.kind == "other"
 
 
-def format_label(kind: str, name: str | None) -> str:
+def format_deployment_name(kind: str, name: str | None) -> str:
     """Return a name for `Deployment.name`, such as `HelmRelease/consul`."""
     return f"{kind}/{name}" if name else kind
 
@@ -96,14 +96,14 @@ def identify_git_chart(repository: Repository, url: str | None, path: Node, revi
         is_tag = re.fullmatch(r"v?\d+\.\d+\.\d+\S*", revision.text or "")
         version = charts.normalize_version(revision.text) if is_tag else None
         return ChartIdentity("official", version, revision.value_span if is_tag else None)
-    if metadata := find_from_root(repository, f"{path.text or '.'}/Chart.yaml", path.document.name):
+    if metadata := find_path_from_root(repository, f"{path.text or '.'}/Chart.yaml", path.document.name):
         return str(PurePosixPath(metadata).parent)
     identity = charts.identify_remote_chart(path.text, url)
     # a chart in another repository may wrap Consul's under any name
     return None if identity.kind == "other" else identity._replace(kind="uncertain")
 
 
-def find_from_root(repository: Repository, path: str, referrer: str) -> str | None:
+def find_path_from_root(repository: Repository, path: str, referrer: str) -> str | None:
     """Return the existing file or directory for a path that is relative to a Git repository's root.
 
     Try the root of `repository` first, and then each parent directory of the file `referrer`.

@@ -21,14 +21,14 @@ def is_unknown(value: Any) -> bool:
     return value is UNKNOWN or value is _OPTIONAL_VARIABLE or (isinstance(value, Node) and value.unknown is not None)
 
 
-def unwrap(value: Any) -> Any:
+def unwrap_node(value: Any) -> Any:
     """Return the plain data of a node. Any other value is returned as it is."""
     if not isinstance(value, Node):
         return value
     if isinstance(value.value, Mapping):
-        return {key: unwrap(entry) for key, entry in value.entries.items()}
+        return {key: unwrap_node(entry) for key, entry in value.entries.items()}
     if isinstance(value.value, list):
-        return [unwrap(item) for item in value.items]
+        return [unwrap_node(item) for item in value.items]
     return UNKNOWN if value.unknown else value.value
 
 
@@ -40,23 +40,23 @@ def get_field(value: Any, keys: Iterable[str]) -> Any:
     return value
 
 
-def call_function(name: str, arguments: Sequence[Any]) -> Any:
+def call_template_function(name: str, arguments: Sequence[Any]) -> Any:
     """Call a function. The result is unknown if the function is not implemented or needs an unknown argument."""
     match name, arguments:
         case "env", _:
             return _OPTIONAL_VARIABLE
         case "default", [default, value] if value is _OPTIONAL_VARIABLE or not is_unknown(value):
-            return default if value is _OPTIONAL_VARIABLE or not unwrap(value) else value
+            return default if value is _OPTIONAL_VARIABLE or not unwrap_node(value) else value
         case "required", [_, value]:
             return value
-        case "index", [value, *keys] if all(isinstance(unwrap(key), str) for key in keys):
-            return get_field(value, map(unwrap, keys))
+        case "index", [value, *keys] if all(isinstance(unwrap_node(key), str) for key in keys):
+            return get_field(value, map(unwrap_node, keys))
         case "get" | "getOrNil", [str(path), *defaults, Node() as node]:
             value = get_field(node, path.split("."))
             has_default = name == "getOrNil" or defaults
             return next(iter(defaults), None) if value is UNKNOWN and has_default else value
-    plain_arguments = [unwrap(argument) for argument in arguments]
-    if any(isinstance(value, Node) or is_unknown(value) for _, value in tree.walk(plain_arguments)):
+    plain_arguments = [unwrap_node(argument) for argument in arguments]
+    if any(isinstance(value, Node) or is_unknown(value) for _, value in tree.walk_tree(plain_arguments)):
         return UNKNOWN
     try:
         return _call_with_known_arguments(name, plain_arguments)

@@ -5,7 +5,13 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 from chartgen.discovery.gitops.substitution import replace_matches
-from chartgen.discovery.gitops.template_functions import UNKNOWN, call_function, get_field, is_unknown, unwrap
+from chartgen.discovery.gitops.template_functions import (
+    UNKNOWN,
+    call_template_function,
+    get_field,
+    is_unknown,
+    unwrap_node,
+)
 from chartgen.discovery.segments import AssembledText, Segment
 from chartgen.discovery.yaml_nodes import Node
 from chartgen.findings import Span
@@ -75,7 +81,7 @@ class _TemplateExpander:
         has_jump = any(isinstance(child, go.JumpNode) for child in _walk_nodes(node.body))
         if is_unknown(value) or has_jump or self._iterations > _MAX_ITERATIONS:
             yield from self._expand_unknown_branch(node, dot)
-        elif not unwrap(value):
+        elif not unwrap_node(value):
             yield from self.expand_nodes(node.else_body, dot)
         elif node.keyword != "range":
             yield from self.expand_nodes(node.body, value if node.keyword == "with" else dot)
@@ -107,7 +113,7 @@ class _TemplateExpander:
         for first, *operands in pipeline.commands:
             arguments = [*(self._evaluate_operand(operand, dot) for operand in operands), *piped]
             if isinstance(first, go.CallNode):
-                piped = [call_function(first.name, arguments)]
+                piped = [call_template_function(first.name, arguments)]
             else:
                 piped = [UNKNOWN if arguments else self._evaluate_operand(first, dot)]
         return piped[0]
@@ -123,7 +129,7 @@ class _TemplateExpander:
             case go.PipelineNode():
                 return self._evaluate_pipeline(operand, dot)
             case go.CallNode():
-                return call_function(operand.name, [])
+                return call_template_function(operand.name, [])
             case go.FieldNode():
                 return get_field(self._evaluate_operand(operand.receiver, dot), operand.names)
 

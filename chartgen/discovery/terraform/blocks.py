@@ -4,7 +4,7 @@ import json
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from chartgen.discovery.terraform.expressions import evaluate
+from chartgen.discovery.terraform.expressions import evaluate_expression
 from chartgen.discovery.terraform.scope import Scope
 from chartgen.discovery.terraform.syntax import Block, Node
 from chartgen.discovery.terraform.value import Entry, NotKnownError, SetItems, Value, make_object, make_unknown
@@ -32,10 +32,10 @@ def expand_instances(block: Block, scope: Scope) -> list[Instance]:
         return _expand_for_each(block.attributes["for_each"], "each", scope)
     if "count" not in block.attributes:
         return [Instance(scope)]
-    count = evaluate(block.attributes["count"], scope)
+    count = evaluate_expression(block.attributes["count"], scope)
 
     def bind_index(index: Value) -> Scope:
-        return scope.bind({"count": make_object({"index": index}, count.location)})
+        return scope.bind_names({"count": make_object({"index": index}, count.location)})
 
     try:
         number = _require_instance_limit(int(count.as_number()))
@@ -57,10 +57,10 @@ def expand_nested_blocks(parent: Block, block_type: str, scope: Scope) -> Iterat
 
 def _expand_for_each(expression: Node, iterator: str, scope: Scope) -> list[Instance]:
     """Return an instance for each entry of a `for_each` collection, or one instance if it is unknown."""
-    collection = evaluate(expression, scope)
+    collection = evaluate_expression(expression, scope)
 
     def bind_entry(entry: Entry) -> Scope:
-        return scope.bind({iterator: make_object(entry._asdict(), collection.location)})
+        return scope.bind_names({iterator: make_object(entry._asdict(), collection.location)})
 
     try:
         entries = collection.as_entries()

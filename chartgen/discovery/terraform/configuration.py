@@ -37,7 +37,7 @@ class ModuleFiles:
                 kept = [nested for nested in original.blocks if nested.generated_type not in overridden]
                 original.attributes, original.blocks = original.attributes | block.attributes, kept + block.blocks
 
-    def select(self, *prefix: str) -> list[Block]:
+    def select_blocks(self, *prefix: str) -> list[Block]:
         """Return the blocks whose type and labels, except the last label, equal `prefix`."""
         return [block for key, block in self.blocks.items() if key[:-1] == prefix]
 
@@ -59,7 +59,7 @@ class Configuration:
             self._documents[name] = Document(name, text)
         return self._documents.get(name)
 
-    def parse(self, name: str) -> Block | None:
+    def parse_hcl_file(self, name: str) -> Block | None:
         """Parse an HCL file. If that fails, record a finding and return None."""
         if name not in self._files:
             self._files[name] = None
@@ -81,7 +81,7 @@ class Configuration:
         """Return the declarations in a directory."""
         if directory not in self._modules:
             module = self._modules[directory] = ModuleFiles(directory, self._list_module_files(directory))
-            for file in filter(None, map(self.parse, module.names)):
+            for file in filter(None, map(self.parse_hcl_file, module.names)):
                 module.add_file(file)
         return self._modules[directory]
 
@@ -120,5 +120,5 @@ class Configuration:
         return [name for name in names if _CACHE_DIRECTORIES.isdisjoint(name.split("/"))]
 
     def _is_caller_of(self, caller: str, directory: str) -> bool:
-        calls = self.load_module(caller).select("module")
+        calls = self.load_module(caller).select_blocks("module")
         return any(self.find_called_directory(caller, call) == directory for call in calls)

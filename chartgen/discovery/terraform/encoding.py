@@ -64,7 +64,7 @@ def _write_scalar(value: Value, escaped: str = _UNPRINTABLE) -> Piece:
     return Piece(re.sub(escaped, lambda match: f"\\u{ord(match[0]):04x}", text), value.location)
 
 
-def decode(_call: Location, value: Value) -> Value:
+def decode_yaml_or_json(_call: Location, value: Value) -> Value:
     """Decode YAML or JSON. A scalar with an unknown piece is unknown; any other unknown piece makes it all unknown."""
     text = value.as_text()
     if any(piece.guards for piece in text.pieces) or re.search(f"(?m)^[ \t]*{UNKNOWN_TEXT}", text.string):

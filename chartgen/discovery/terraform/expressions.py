@@ -22,11 +22,11 @@ _COMPARISONS = {"<": operator.lt, "<=": operator.le, ">": operator.gt, ">=": ope
 _BINARY_OPERATORS = (*_ARITHMETIC, *_COMPARISONS, "==", "!=", "&&", "||")
 
 
-def evaluate(node: Node, scope: Scope) -> Value:
+def evaluate_expression(node: Node, scope: Scope) -> Value:
     """Evaluate an expression. The result is unknown if it depends on anything unknown, or if Terraform would fail."""
     node = node.unwrap()
     try:
-        with scope.budget.descend():
+        with scope.budget.enter_nested():
             return _EVALUATORS.get(node.type, _reject_syntax)(node, scope)
     except NotKnownError as error:
         return Value(error.opaque, node.location)
@@ -57,7 +57,7 @@ def _evaluate_term(nodes: Sequence[Node], scope: Scope) -> Value:
     """Evaluate an operand and the attributes, indexes and splats after it, which tree-sitter makes its siblings."""
     operand, steps = (nodes[1], nodes[3:]) if nodes[0].type == "(" else (nodes[0], nodes[1:])
     location = nodes[0].location._replace(end=nodes[-1].location.end)
-    return _apply_accessors(evaluate(operand, scope), steps, scope, location)
+    return _apply_accessors(evaluate_expression(operand, scope), steps, scope, location)
 
 
 def _apply_accessors(value: Value, steps: Sequence[Node], scope: Scope, location: Location) -> Value:
@@ -76,7 +76,11 @@ def _apply_accessor(value: Value, step: Node, scope: Scope, location: Location) 
     if step.type == "index":
         # `list.0` is the legacy form of `list[0]`
         expressions = step.children[0].select("expression")
-        key = evaluate(expressions[0], scope) if expressions else make_string(step.text.strip(". "), step.location)
+        key = (
+            evaluate_expression(expressions[0], scope)
+            if expressions
+            else make_string(step.text.strip(". "), step.location)
+        )
         return get_item(value, key, location)
     if step.type != "splat" or value.reason:
         raise NotKnownError(value.reason or "chartgen does not evaluate this kind of expression")
@@ -85,7 +89,7 @@ def _apply_accessor(value: Value, step: Node, scope: Scope, location: Location) 
     # the legacy `.*` applies only attributes to each item, and a bracketed index to the result
     is_legacy = step.children[0].type == "attr_splat"
     end = next((index for index, node in enumerate(steps) if is_legacy and node.text.startswith("[")), len(steps))
-    with scope.budget.descend():
+    with scope.budget.enter_nested():
         result = Value([_apply_accessors(item, steps[:end], scope, location) for item in items], location)
     return _apply_accessors(result, steps[end:], scope, location)
 
@@ -125,16 +129,18 @@ def _evaluate_conditional(node: Node, scope: Scope) -> Value:
 def _choose_branch(operands: Sequence[Node], scope: Scope, location: Location) -> Value:
     """Evaluate alternating conditions and results, of which the last is the default."""
     if len(operands) == 1:
-        return evaluate(operands[0], scope)
-    with scope.budget.descend():
-        condition = evaluate(operands[0], scope)
+        return evaluate_expression(operands[0], scope)
+    with scope.budget.enter_nested():
+        condition = evaluate_expression(operands[0], scope)
         if not condition.reason or condition.is_error:
             return _choose_branch(operands[1:2] if condition.as_bool() else operands[2:], scope, location)
-        first, second = evaluate(operands[1], scope), _choose_branch(operands[2:], scope, location)
+        first, second = evaluate_expression(operands[1], scope), _choose_branch(operands[2:], scope, location)
     if not isinstance(first.data, Text) or not isinstance(second.data, Text):
         raise NotKnownError(condition.reason)
     guard = Guard(operands[0].location, False, condition.reason)
-    return Value(Text.concatenate((first.data.guard(guard), second.data.guard(guard._replace(is_else=True)))), location)
+    return Value(
+        Text.concatenate((first.data.with_guard(guard), second.data.with_guard(guard._replace(is_else=True)))), location
+    )
 
 
 def _evaluate_object(node: Node, scope: Scope) -> Value:
@@ -142,8 +148,8 @@ def _evaluate_object(node: Node, scope: Scope) -> Value:
     for element in node.select("object_elem"):
         key_node, value_node = element.select("expression")
         is_name = key_node.unwrap().type in ("variable_expr", "bool_lit", "null_lit")
-        key = make_string(key_node.text, key_node.location) if is_name else evaluate(key_node, scope)
-        entries[key.as_string()] = Entry(Value(key.as_text(), key.location), evaluate(value_node, scope))
+        key = make_string(key_node.text, key_node.location) if is_name else evaluate_expression(key_node, scope)
+        entries[key.as_string()] = Entry(Value(key.as_text(), key.location), evaluate_expression(value_node, scope))
     return Value(entries, node.location)
 
 
@@ -151,15 +157,16 @@ def _iter_loop_scopes(node: Node, scope: Scope) -> Iterator[Scope]:
     """Yield the scope of each iteration of a `for` expression that passes its condition."""
     header = node.select("for_intro")[0]
     conditions = [condition.children[-1] for condition in node.select("for_cond")]
-    for entry in evaluate(header.select("expression")[0], scope).as_entries():
+    for entry in evaluate_expression(header.select("expression")[0], scope).as_entries():
         inner = scope.bind_loop(header, entry)
-        if all(evaluate(condition, inner).as_bool() for condition in conditions):
+        if all(evaluate_expression(condition, inner).as_bool() for condition in conditions):
             yield inner
 
 
 def _evaluate_for_list(node: Node, scope: Scope) -> Value:
     return Value(
-        [evaluate(node.select("expression")[0], inner) for inner in _iter_loop_scopes(node, scope)], node.location
+        [evaluate_expression(node.select("expression")[0], inner) for inner in _iter_loop_scopes(node, scope)],
+        node.location,
     )
 
 
@@ -169,8 +176,8 @@ def _evaluate_for_map(node: Node, scope: Scope) -> Value:
     key_node, value_node = node.select("expression")
     entries = {}
     for inner in _iter_loop_scopes(node, scope):
-        key = evaluate(key_node, inner)
-        entries[key.as_string()] = Entry(Value(key.as_text(), key.location), evaluate(value_node, inner))
+        key = evaluate_expression(key_node, inner)
+        entries[key.as_string()] = Entry(Value(key.as_text(), key.location), evaluate_expression(value_node, inner))
     return Value(entries, node.location)
 
 
@@ -179,14 +186,14 @@ def _evaluate_call(node: Node, scope: Scope) -> Value:
     name = node.children[0].text
     nodes = [child for arguments in node.select("function_arguments") for child in arguments.children]
     # the arguments of an unsupported function are evaluated too, to learn which files they read
-    arguments = [evaluate(child, scope) for child in nodes if child.type == "expression"]
+    arguments = [evaluate_expression(child, scope) for child in nodes if child.type == "expression"]
     if nodes and nodes[-1].type == "ellipsis":
         arguments[-1:] = arguments[-1].as_list()
     if name not in scope.functions:
         raise NotKnownError(f"chartgen does not evaluate {name}()")
     if not _can_take_arguments(scope.functions[name], len(arguments)):
         raise NotKnownError(f"{name}() has the wrong number of arguments")
-    scope.budget.spend(sum(argument.size for argument in arguments) // 1000)
+    scope.budget.spend_steps(sum(argument.size for argument in arguments) // 1000)
     return scope.functions[name](node.location, *arguments)
 
 
@@ -199,7 +206,7 @@ def _can_take_arguments(function: Function, argument_count: int) -> bool:
 
 
 def _evaluate_template(node: Node, scope: Scope) -> Value:
-    return render_inline_template(node, scope, evaluate)
+    return render_inline_template(node, scope, evaluate_expression)
 
 
 _EVALUATORS: dict[str, Callable[[Node, Scope], Value]] = {
@@ -209,7 +216,9 @@ _EVALUATORS: dict[str, Callable[[Node, Scope], Value]] = {
     "string_lit": _evaluate_template,
     "quoted_template": _evaluate_template,
     "heredoc_template": _evaluate_template,
-    "tuple": lambda node, scope: Value([evaluate(item, scope) for item in node.select("expression")], node.location),
+    "tuple": lambda node, scope: Value(
+        [evaluate_expression(item, scope) for item in node.select("expression")], node.location
+    ),
     "object": _evaluate_object,
     "variable_expr": _evaluate_name,
     "expression": lambda node, scope: _evaluate_term(node.children, scope),

@@ -12,9 +12,9 @@ from chartgen.discovery.terraform.value import (
     NotKnownError,
     Opaque,
     Value,
-    conceal,
     make_set,
     make_string,
+    redact_value,
 )
 
 
@@ -128,7 +128,7 @@ def _call_format(call: Location, template: Value, *arguments: Value) -> Value:
 
     def format_verb(verb: str) -> Text:
         if verb == "%%":
-            return Text.at("%", template.location)
+            return Text.from_string("%", template.location)
         if verb not in ("%s", "%d", "%v", "%t") or (argument := next(remaining, None)) is None:
             raise NotKnownError("chartgen does not evaluate this format() string")
         return argument.as_text()
@@ -227,14 +227,14 @@ FUNCTIONS: dict[str, Function] = {
     "trimsuffix": lambda _, value, suffix: _trim_patterns(value, suffix=re.escape(suffix.as_string())),
     "upper": lambda _, value: make_string(value.as_string().upper(), value.location),
     # encodings
-    "jsondecode": encoding.decode,
+    "jsondecode": encoding.decode_yaml_or_json,
     "jsonencode": encoding.encode_json,
-    "yamldecode": encoding.decode,
+    "yamldecode": encoding.decode_yaml_or_json,
     "yamlencode": encoding.encode_yaml,
     # types and errors
     "can": _call_can,
     "nonsensitive": lambda _, value: value,
-    "sensitive": lambda _, value: conceal(value),
+    "sensitive": lambda _, value: redact_value(value),
     "tobool": _convert_unless_null(Value.as_bool),
     "tolist": lambda call, values: Value(list(values.as_list()), call),
     "tomap": lambda _, value: value,

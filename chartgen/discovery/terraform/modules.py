@@ -7,12 +7,12 @@ from functools import partial
 from typing import NamedTuple
 
 from chartgen.discovery.terraform.blocks import Instance, expand_instances
-from chartgen.discovery.terraform.expressions import evaluate
+from chartgen.discovery.terraform.expressions import evaluate_expression
 from chartgen.discovery.terraform.resources import read_resource_attribute
 from chartgen.discovery.terraform.scope import Scope
 from chartgen.discovery.terraform.syntax import Block
 from chartgen.discovery.terraform.text import Location
-from chartgen.discovery.terraform.value import Entry, NotKnownError, Opaque, Value, conceal, make_string
+from chartgen.discovery.terraform.value import Entry, NotKnownError, Opaque, Value, make_string, redact_value
 from chartgen.discovery.terraform.variables import convert_to_type
 from chartgen.discovery.terraform.workspace import Workspace
 
@@ -71,7 +71,7 @@ class Module:
     def _read_local(self, name: str, _location: Location) -> Value:
         if name not in self.files.locals:
             raise NotKnownError(f"local.{name} is not declared")
-        return evaluate(self.files.locals[name], self.scope)
+        return evaluate_expression(self.files.locals[name], self.scope)
 
     def _read_variable(self, name: str, _location: Location) -> Value:
         """Return an input variable's argument or default, converted to its type and redacted if sensitive."""
@@ -81,17 +81,17 @@ class Module:
         if value is None or (value.data is None and _is_set_to(block, "nullable", "false")):
             if "default" not in block.attributes:
                 raise NotKnownError(f"var.{name} has no value in the repository")
-            value = evaluate(block.attributes["default"], self.workspace.scope)
+            value = evaluate_expression(block.attributes["default"], self.workspace.scope)
         is_sensitive = any(_is_set_to(block, flag, "true") for flag in ("sensitive", "ephemeral"))
         if "type" in block.attributes:
             value = convert_to_type(value, block.attributes["type"], self.workspace.scope)
-        return conceal(value) if is_sensitive else value
+        return redact_value(value) if is_sensitive else value
 
     def _find_argument(self, name: str) -> Value | None:
         if self._call is None:
             return self.workspace.find_assignment(name)
         node = self._call.block.attributes.get(name)
-        return evaluate(node, self._call.instance.scope) if node else None
+        return evaluate_expression(node, self._call.instance.scope) if node else None
 
     def _resolve_block_type(self, prefix: tuple[str, ...], location: Location) -> Value:
         """Return the object whose attributes are the module calls, or the resources or data sources of one type."""
@@ -103,7 +103,7 @@ class Module:
         if (block := self.files.blocks.get(key)) is None:
             raise NotKnownError(f"{address} is known only when Terraform runs")
         instances = expand_instances(block, self.scope)
-        self.scope.budget.spend(len(instances))
+        self.scope.budget.spend_steps(len(instances))
         if instances and instances[0].reason:
             raise NotKnownError(instances[0].reason)
         read = self._read_output if block.type == "module" else partial(read_resource_attribute, self.workspace)
@@ -122,8 +122,8 @@ class Module:
             self.workspace.reads.files.update(child.files.names)
             output = child.files.blocks.get(("output", name))
             if output and "value" in output.attributes:
-                value = evaluate(output.attributes["value"], child.scope)
-                return conceal(value) if _is_set_to(output, "sensitive", "true") else value
+                value = evaluate_expression(output.attributes["value"], child.scope)
+                return redact_value(value) if _is_set_to(output, "sensitive", "true") else value
         raise NotKnownError(f"module.{block.labels[0]}.{name} is known only when Terraform runs")
 
 

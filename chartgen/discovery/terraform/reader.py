@@ -7,14 +7,14 @@ from chartgen.discovery.deployment import Deployment, Discovery
 from chartgen.discovery.repository import Repository
 from chartgen.discovery.terraform.blocks import Instance, expand_instances, expand_nested_blocks
 from chartgen.discovery.terraform.configuration import Configuration
-from chartgen.discovery.terraform.expressions import evaluate
+from chartgen.discovery.terraform.expressions import evaluate_expression
 from chartgen.discovery.terraform.modules import Call, Module
 from chartgen.discovery.terraform.releases import ARGUMENTS, Release, build_deployments, identify_chart
 from chartgen.discovery.terraform.scope import Scope
 from chartgen.discovery.terraform.set_layers import SET_ARGUMENTS
 from chartgen.discovery.terraform.syntax import Block
 from chartgen.discovery.terraform.value import Value, make_object, make_unknown
-from chartgen.discovery.terraform.workspace import Reads, Workspace
+from chartgen.discovery.terraform.workspace import FileReads, Workspace
 from chartgen.findings import Finding
 from chartgen.findings.kinds import Weight
 
@@ -48,11 +48,11 @@ class _ReleaseCollector:
 
     def read_module(self, module: Module) -> None:
         """Read the releases of a module and of the modules that it calls."""
-        for block in module.files.select("resource", "helm_release"):
+        for block in module.files.select_blocks("resource", "helm_release"):
             for instance in self.expand_block(module, block):
                 module.workspace.start_release()
                 self.read_release(module, block, instance)
-        for block in module.files.select("module"):
+        for block in module.files.select_blocks("module"):
             directory = module.find_child_directory(block)
             if directory is not None and directory in self.directories:
                 for instance in self.expand_block(module, block):
@@ -92,7 +92,9 @@ class _ReleaseCollector:
 
 
 def _evaluate_arguments(block: Block, scope: Scope) -> dict[str, Value]:
-    arguments = {name: evaluate(block.attributes[name], scope) for name in ARGUMENTS if name in block.attributes}
+    arguments = {
+        name: evaluate_expression(block.attributes[name], scope) for name in ARGUMENTS if name in block.attributes
+    }
     for name in SET_ARGUMENTS:
         if assignments := [_evaluate_assignment(*nested) for nested in expand_nested_blocks(block, name, scope)]:
             arguments[name] = Value(assignments, block.location)
@@ -101,13 +103,13 @@ def _evaluate_arguments(block: Block, scope: Scope) -> dict[str, Value]:
 
 def _evaluate_assignment(block: Block, instance: Instance) -> Value:
     """Evaluate a block such as `set`. If the block may not exist, its value is unknown."""
-    fields = {name: evaluate(node, instance.scope) for name, node in block.attributes.items()}
+    fields = {name: evaluate_expression(node, instance.scope) for name, node in block.attributes.items()}
     if instance.reason and "value" in fields:
         fields["value"] = make_unknown(instance.reason, fields["value"].location)
     return make_object(fields, block.location)
 
 
-def _report_missing_files(reads: Reads) -> Iterator[Finding]:
+def _report_missing_files(reads: FileReads) -> Iterator[Finding]:
     """Warn about missing files. These are not errors, because the files may be generated or ignored by git."""
     for name, call in reads.missing.items():
         hint = "relative paths start at the root module; use path.module for a file in the current module"

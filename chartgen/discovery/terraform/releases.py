@@ -7,11 +7,11 @@ from dataclasses import dataclass
 from chartgen.discovery import charts
 from chartgen.discovery.charts import ChartIdentity
 from chartgen.discovery.deployment import Deployment, Layer
-from chartgen.discovery.local_charts import find_chart_uses, may_contain_consul
+from chartgen.discovery.local_charts import can_contain_consul, find_chart_uses
 from chartgen.discovery.repository import Repository
 from chartgen.discovery.terraform.set_layers import SENSITIVE_ARGUMENTS, SET_ARGUMENTS, build_set_layer
 from chartgen.discovery.terraform.text import Location, Text
-from chartgen.discovery.terraform.value import Opaque, Value, conceal
+from chartgen.discovery.terraform.value import Opaque, Value, redact_value
 from chartgen.discovery.terraform.values_layers import build_values_layer
 
 ARGUMENTS = ("name", "namespace", "repository", "chart", "version", "values", *SET_ARGUMENTS)
@@ -80,12 +80,14 @@ def find_chart_directory(repository: Repository, release: Release) -> str | None
 def build_deployments(repository: Repository, release: Release, identity: ChartIdentity) -> list[Deployment]:
     """Return the deployments of a release. A local chart adds its own values, and may be an umbrella chart."""
     directory = find_chart_directory(repository, release)
-    if directory is None or not may_contain_consul(repository, directory):
+    if directory is None or not can_contain_consul(repository, directory):
         deployment = build_deployment(repository, release, identity)
         return [deployment] if deployment else []
     declared = build_deployment(repository, release, ChartIdentity("official"))
     return (
-        [use.complete(declared) for use in find_chart_uses(repository, directory, declared.layers)] if declared else []
+        [use.fill_deployment(declared) for use in find_chart_uses(repository, directory, declared.layers)]
+        if declared
+        else []
     )
 
 
@@ -131,4 +133,4 @@ def _redact_set_value(assignment: Value) -> Value:
     if not isinstance(assignment.data, dict) or "value" not in assignment.data:
         return assignment
     entry = assignment.data["value"]
-    return Value({**assignment.data, "value": entry._replace(value=conceal(entry.value))}, assignment.location)
+    return Value({**assignment.data, "value": entry._replace(value=redact_value(entry.value))}, assignment.location)

@@ -1,7 +1,7 @@
 """The attributes of resources and data sources that are known without running Terraform."""
 
 from chartgen.discovery.terraform.blocks import Instance
-from chartgen.discovery.terraform.expressions import evaluate
+from chartgen.discovery.terraform.expressions import evaluate_expression
 from chartgen.discovery.terraform.syntax import Block
 from chartgen.discovery.terraform.text import Location
 from chartgen.discovery.terraform.value import NotKnownError, Opaque, Value, make_object
@@ -20,7 +20,9 @@ def read_resource_attribute(
     reason = f"{address}.{name} is known only when Terraform runs"
 
     def read_argument(owner: Block, argument: str) -> Value:
-        value = evaluate(owner.attributes[argument], instance.scope) if argument in owner.attributes else None
+        value = (
+            evaluate_expression(owner.attributes[argument], instance.scope) if argument in owner.attributes else None
+        )
         if value is None or value.data is None:
             raise NotKnownError(reason)
         return value

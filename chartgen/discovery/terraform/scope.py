@@ -18,7 +18,7 @@ Function: TypeAlias = Callable[..., Value]
 
 
 @dataclass
-class Budget:
+class EvaluationBudget:
     """The remaining evaluation steps and the current nesting depth for one release."""
 
     steps: int = MAX_STEPS
@@ -27,16 +27,16 @@ class Budget:
     def renew(self) -> None:
         self.steps = MAX_STEPS
 
-    def spend(self, steps: int = 1) -> None:
+    def spend_steps(self, steps: int = 1) -> None:
         """Subtract steps from the budget. Raise `NotKnownError` if the budget is exhausted."""
         self.steps -= steps
         if self.steps < 0:
             raise NotKnownError("the configuration takes too many steps to evaluate")
 
     @contextmanager
-    def descend(self) -> Iterator[None]:
+    def enter_nested(self) -> Iterator[None]:
         """Spend one step, and one level of nesting for the duration of the block."""
-        self.spend()
+        self.spend_steps()
         if self.nesting >= MAX_NESTING:
             raise NotKnownError("the expression is circular or nested too deeply")
         self.nesting += 1
@@ -52,15 +52,15 @@ class Scope:
 
     resolve: Callable[[str, Location], Value]
     functions: Mapping[str, Function]
-    budget: Budget
+    budget: EvaluationBudget
     names: Mapping[str, Value] = field(default_factory=dict)
 
-    def bind(self, names: Mapping[str, Value]) -> "Scope":
+    def bind_names(self, names: Mapping[str, Value]) -> "Scope":
         """Return a scope with additional names."""
         return replace(self, names={**self.names, **names})
 
     def bind_loop(self, header: Node, entry: Entry) -> "Scope":
         """Return the scope for one iteration of `for value in` or `for key, value in`."""
-        self.budget.spend()
+        self.budget.spend_steps()
         names = [identifier.text for identifier in header.select("identifier")]
-        return self.bind(dict(zip(reversed(names), reversed(entry), strict=False)))
+        return self.bind_names(dict(zip(reversed(names), reversed(entry), strict=False)))

@@ -154,7 +154,7 @@ class _TemplateRenderer:
         """Render literal text, interpolations and directives to a string."""
         texts = []
         remaining = iter(tokens)
-        with scope.budget.descend():
+        with scope.budget.enter_nested():
             for token in remaining:
                 if isinstance(token, Node) and token.type in _OPENING:
                     render = self.render_if if token.type == "template_if_intro" else self.render_for
@@ -192,9 +192,9 @@ class _TemplateRenderer:
     def render_guarded(self, tokens: Sequence[_Token], scope: Scope, guard: Guard) -> Text:
         """Render a branch that may not be taken. If it fails, only the branch is unknown."""
         try:
-            return self.render_tokens(tokens, scope).guard(guard)
+            return self.render_tokens(tokens, scope).with_guard(guard)
         except NotKnownError:
-            return make_unknown(guard.reason, guard.location).as_text().guard(guard)
+            return make_unknown(guard.reason, guard.location).as_text().with_guard(guard)
 
 
 def _take_branches(tokens: Iterator[_Token]) -> tuple[list[_Token], list[_Token]]:

@@ -82,7 +82,7 @@ class Text:
     pieces: tuple[Piece, ...] = ()
 
     @classmethod
-    def at(cls, text: str, location: Location) -> "Text":
+    def from_string(cls, text: str, location: Location) -> "Text":
         """Return a known string that comes from one location."""
         return cls((Piece(text, location),))
 
@@ -129,7 +129,7 @@ class Text:
                 location = location._replace(end=piece.location.end)
         return location
 
-    def guard(self, guard: Guard) -> "Text":
+    def with_guard(self, guard: Guard) -> "Text":
         """Return a copy with each piece marked as belonging to a branch that may not be taken."""
         return Text(tuple(piece._replace(guards=piece.guards | {guard}) for piece in self.pieces))
 

@@ -99,7 +99,7 @@ class Value:
         if isinstance(self.data, Opaque) and not self.is_error:
             return Text((Piece(UNKNOWN_TEXT, self.location, self.reason),))
         if isinstance(self.data, bool | int | float):
-            return Text.at(json.dumps(self.data), self.location)
+            return Text.from_string(json.dumps(self.data), self.location)
         raise self.make_error("a string")
 
     def as_string(self) -> str:
@@ -169,7 +169,7 @@ def normalize_number(number: int | float) -> int | float:
 
 
 def make_string(text: str, location: Location) -> Value:
-    return Value(Text.at(text, location), location)
+    return Value(Text.from_string(text, location), location)
 
 
 def make_unknown(reason: str, location: Location) -> Value:
@@ -193,17 +193,19 @@ def make_set(items: Iterable[Value], location: Location) -> Value:
 def find_whole_file(value: Value) -> Document | None:
     """Return the document if a value is the complete, unchanged text of a file; otherwise return None."""
     document = value.location.document
-    return document if value.data == Text.at(document.text, Location(document, 0, len(document.text))) else None
+    return (
+        document if value.data == Text.from_string(document.text, Location(document, 0, len(document.text))) else None
+    )
 
 
-def conceal(value: Value) -> Value:
+def redact_value(value: Value) -> Value:
     """Replace each scalar of a sensitive value with an unknown value, and redact its source text."""
     if isinstance(value.data, list | dict):
-        return value.map_children(conceal)
+        return value.map_children(redact_value)
     if value.data is None:
         return value
     for child in value.children:
-        conceal(child)
+        redact_value(child)
     pieces = value.data.pieces if isinstance(value.data, Text) else ()
     # an unknown value is usually a reference, but may be a call with a secret as its argument
     if not isinstance(value.data, Opaque) or '"' in value.location.text:

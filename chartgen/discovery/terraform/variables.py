@@ -1,6 +1,6 @@
 """Conversion of an input variable's value to its declared type."""
 
-from chartgen.discovery.terraform.expressions import evaluate
+from chartgen.discovery.terraform.expressions import evaluate_expression
 from chartgen.discovery.terraform.scope import Scope
 from chartgen.discovery.terraform.syntax import Node
 from chartgen.discovery.terraform.text import Text
@@ -47,7 +47,7 @@ def _convert_object(value: Value, attributes: Node, scope: Scope) -> Value:
         key, item = given.get(name) or Entry(make_string(name, name_node.location), Value(None, name_node.location))
         type_name, arguments = _parse_constraint(constraint)
         if item.data is None and type_name == "optional" and len(arguments) == 2:
-            item = evaluate(arguments[1], scope)
+            item = evaluate_expression(arguments[1], scope)
         entries[name] = Entry(key, convert_to_type(item, constraint, scope))
     return Value(entries, value.location)
 

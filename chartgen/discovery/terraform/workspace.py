@@ -7,9 +7,9 @@ from pathlib import Path
 
 from chartgen.discovery.terraform import encoding
 from chartgen.discovery.terraform.configuration import Configuration
-from chartgen.discovery.terraform.expressions import evaluate
+from chartgen.discovery.terraform.expressions import evaluate_expression
 from chartgen.discovery.terraform.functions import FUNCTIONS
-from chartgen.discovery.terraform.scope import Budget, Function, Scope
+from chartgen.discovery.terraform.scope import EvaluationBudget, Function, Scope
 from chartgen.discovery.terraform.syntax import HclSyntaxError, parse_template
 from chartgen.discovery.terraform.templates import render_template_file
 from chartgen.discovery.terraform.text import Document, Location
@@ -17,13 +17,13 @@ from chartgen.discovery.terraform.value import NotKnownError, Value, find_whole_
 
 
 @dataclass
-class Reads:
+class FileReads:
     """The files that an evaluation read, and the location of each reference to a missing file."""
 
     files: set[str] = field(default_factory=set)
     missing: dict[str, Location] = field(default_factory=dict)
 
-    def update(self, other: "Reads") -> None:
+    def update(self, other: "FileReads") -> None:
         self.files |= other.files
         self.missing |= other.missing
 
@@ -33,8 +33,8 @@ class Workspace:
 
     def __init__(self, configuration: Configuration, directory: str) -> None:
         self.configuration, self.directory = configuration, directory
-        self.budget, self.reads = Budget(), Reads()
-        self._results: dict[Hashable, tuple[Value, Reads]] = {}
+        self.budget, self.reads = EvaluationBudget(), FileReads()
+        self._results: dict[Hashable, tuple[Value, FileReads]] = {}
         # the files that `fileexists` has tested
         self._optional_files: set[str] = set()
         functions: dict[str, Function] = {
@@ -50,12 +50,12 @@ class Workspace:
     def start_release(self) -> None:
         """Renew the budget, and forget which files the previous release read."""
         self.budget.renew()
-        self.reads = Reads()
+        self.reads = FileReads()
 
     def evaluate_once(self, key: Hashable, compute: Callable[[], Value]) -> Value:
         """Compute a value once per key, and record the files that it reads on every call."""
         if key not in self._results:
-            outer, self.reads = self.reads, Reads()
+            outer, self.reads = self.reads, FileReads()
             try:
                 self._results[key] = (compute(), self.reads)
             finally:
@@ -78,12 +78,12 @@ class Workspace:
             self.reads.files.add(name)
             if name.endswith(".json") and (document := self.configuration.read_document(name)):
                 text = _make_file_value(document)
-                if entry := encoding.decode(text.location, text).as_map().get(variable):
+                if entry := encoding.decode_yaml_or_json(text.location, text).as_map().get(variable):
                     return entry.value
-            elif (file := self.configuration.parse(name)) is None:
+            elif (file := self.configuration.parse_hcl_file(name)) is None:
                 raise NotKnownError(f"{name} cannot be read")
             elif variable in file.attributes:
-                return evaluate(file.attributes[variable], self.scope)
+                return evaluate_expression(file.attributes[variable], self.scope)
         return None
 
     def read_file(self, call: Location, path: Value) -> Value:
@@ -112,8 +112,10 @@ class Workspace:
             entry = names.as_map().get(name)
             return entry.value if entry else _reject_name(name, location)
 
-        self.budget.spend(len(document.text) // 100)
-        return render_template_file(node, Scope(resolve_variable, self.scope.functions, self.budget), evaluate)
+        self.budget.spend_steps(len(document.text) // 100)
+        return render_template_file(
+            node, Scope(resolve_variable, self.scope.functions, self.budget), evaluate_expression
+        )
 
     def _check_file_exists(self, call: Location, path: Value) -> Value:
         name = self._resolve_path(path)

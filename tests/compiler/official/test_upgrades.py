@@ -14,7 +14,7 @@ def find_report(text: str, version: str) -> Finding:
 def test_path_skips_no_required_consul_version() -> None:
     minors = [version.rpartition(".")[0] for version in find_upgrade_path("1.2.3")]
     assert minors[:4] == ["1.4", "1.6", "1.8", "2.0"]
-    assert find_upgrade_path(chart_versions.list_versions()[-1]) == []
+    assert find_upgrade_path(chart_versions.list_chart_versions()[-1]) == []
 
 
 def test_vulnerabilities_follow_the_overridden_image() -> None:
