@@ -563,6 +563,7 @@ needs-newer-chart:
   text: >-
     `chartgen migrate` converted values that older chart versions still need. Installing the result with such a version
     will change or delete objects, so keep the previous values for all upgrade steps before the version in the message.
+    It is an error if the file's deployment pins such a version.
 section-not-a-map:
   weight: refused
   about: chart
@@ -773,7 +774,7 @@ cannot-compare:
   about: chart
   text: >-
     One side of a comparison is missing, empty or invalid, so the effect of the upgrade is unknown. Every `--fail-on`
-    level except `never` fails in that case.
+    level except `never` fails in that case. A deployment tool's file, such as a HelmRelease, is always rejected.
 no-merge-base:
   weight: unwise
   about: chart

@@ -12,8 +12,9 @@ import yaml
 
 from chartgen.adoption.files import CHART_NAME
 from chartgen.adoption.plan import AdoptionPlan
-from chartgen.discovery.deployment import Tool, Unknown
+from chartgen.discovery.deployment import Deployment, Tool, Unknown
 from chartgen.findings import format_path, truncate_text
+from chartgen.report.deployments import describe_deployment
 from chartgen.values import tree
 
 _FIRST_VERSION = "0.1.0"
@@ -50,7 +51,7 @@ _STEPS: dict[Tool, _ToolSteps] = {
         needs_registry=True,
     ),
     "argocd": _ToolSteps(
-        "argocd app manifests APPLICATION",
+        "argocd app manifests {application}",
         "disable automated sync until you have reviewed Argo CD's diff, and replace the chart's source with",
         f"repoURL: {_REGISTRY}\nchart: {CHART_NAME}\ntargetRevision: {_FIRST_VERSION}\n"
         "helm:\n  releaseName: {release}\n",
@@ -94,10 +95,21 @@ _STEPS: dict[Tool, _ToolSteps] = {
         "",
     ),
 }
+# how to change one of the deployments that share a declaration, for the tools that do not use kustomize's patches
+_OVERRIDES: dict[Tool, str] = {
+    "terraform": "variables or conditions",
+    "argocd": "a conditional `templatePatch` or an overlay",
+    "helmfile": "a condition on the environment",
+    "umbrella": "a copy of the parent chart",
+    "vendored": "a command of its own",
+}
 
 
-def format_instructions(plan: AdoptionPlan, values_file: Path) -> str:
-    """Return the report that `init --from` prints: kept defaults, omitted values, errors and next steps."""
+def format_instructions(plan: AdoptionPlan, values_file: Path, siblings: Sequence[Deployment] = ()) -> str:
+    """Return the report that `init --from` prints: kept defaults, omitted values, errors and next steps.
+
+    `siblings` are the other deployments that the same declaration produces.
+    """
     defaults = [
         f"{format_path(path)}: {truncate_text(json.dumps(value), 60)}" for path, value in plan.kept_defaults.items()
     ]
@@ -115,7 +127,7 @@ def format_instructions(plan: AdoptionPlan, values_file: Path) -> str:
         ],
     }
     paragraphs = [f"{title}:\n{_indent_lines(lines)}" for title, lines in sections.items() if lines]
-    steps = (f"{number}. {step}" for number, step in enumerate(_iter_next_steps(plan, values_file), 1))
+    steps = (f"{number}. {step}" for number, step in enumerate(_iter_next_steps(plan, values_file, siblings), 1))
     return "\n".join([*paragraphs, "Next steps:\n", *steps])
 
 
@@ -127,7 +139,7 @@ def _indent_lines(lines: Sequence[str], margin: int = 2) -> str:
     return indent("".join(f"{line}\n" for line in lines), " " * margin)
 
 
-def _iter_next_steps(plan: AdoptionPlan, values_file: Path) -> Iterator[str]:
+def _iter_next_steps(plan: AdoptionPlan, values_file: Path, siblings: Sequence[Deployment]) -> Iterator[str]:
     """Yield the steps to build, preview, push and deploy the compiled chart."""
     directory = values_file.parent
     steps, fields = _STEPS[plan.deployment.tool], _build_template_fields(plan, directory)
@@ -149,7 +161,16 @@ def _iter_next_steps(plan: AdoptionPlan, values_file: Path) -> Iterator[str]:
         yield f"Push the chart to your registry:\n{_indent_lines([f'chartgen push {_ARCHIVE} oci://{_REGISTRY}'], 5)}"
     span, edit = plan.deployment.span, steps.edit.format_map(fields) + _format_install_values(plan, steps)
     instruction = steps.instruction.replace("\n", "\n   ")
-    yield f"In {span.source}:{span.line}, {instruction}:\n{indent(edit, ' ' * 5)}"
+    location = f"In {span.source}:{span.line}"
+    if siblings:
+        yield (
+            f"{span.source}:{span.line} also declares these deployments, which must not get this chart's values:\n"
+            f"{_indent_lines([*map(describe_deployment, siblings)], 5)}"
+            f"   Limit the next edit to {plan.deployment.name} with {_OVERRIDES.get(plan.deployment.tool, 'a patch')}.\n"
+            "   Do not remove the release from the shared declaration: that may uninstall it.\n"
+        )
+        location = "For this deployment only"
+    yield f"{location}, {instruction}:\n{indent(edit, ' ' * 5)}"
 
 
 def _build_template_fields(plan: AdoptionPlan, directory: Path) -> dict[str, str]:
@@ -159,7 +180,9 @@ def _build_template_fields(plan: AdoptionPlan, directory: Path) -> dict[str, str
     """
     declaring_directory = Path(plan.deployment.span.source).parent
     unpacked = directory / "charts" / CHART_NAME / _FIRST_VERSION
+    kind, _, name = plan.deployment.name.partition(" ")[0].partition("/")
     return {
+        "application": shlex.quote(name if kind == "Application" and name else "APPLICATION"),
         "release": shlex.quote(plan.deployment.release or "RELEASE"),
         "namespace": shlex.quote(plan.deployment.namespace or "NAMESPACE"),
         "archive": Path(os.path.relpath(directory / _ARCHIVE, declaring_directory)).as_posix(),

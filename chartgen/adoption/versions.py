@@ -5,11 +5,12 @@ from typing import Any, NamedTuple
 
 from chartgen import schema
 from chartgen.compiler import pipeline
-from chartgen.compiler.official.upgrades import find_upgrade_path
+from chartgen.compiler.official.upgrades import find_upgrade_path, format_migrate_command
 from chartgen.compiler.options import Options
 from chartgen.discovery.deployment import Deployment
 from chartgen.findings import Finding, Hint, KeyPath, Rejected, flatten_findings, format_path
 from chartgen.rewrite import changed_defaults
+from chartgen.rules import image_versions
 from chartgen.schema import chart_versions, consul_versions
 from chartgen.schema.chart_pin import ChartPin, resolve_pin
 from chartgen.target import inputs
@@ -44,14 +45,40 @@ def choose_consul_version(deployment: Deployment, pin: ChartPin | None, user: Ma
             return consul
         message = f"cannot determine the Consul version of {deployment.name}"
         found = f"chart version {deployment.chart_version}" if deployment.chart_version else "no chart version"
-        raise Rejected([Finding("bad-consul-version", message, spans=spans, found=found, hint=_FIND_VERSION)])
+        hint = (
+            f"{_FIND_VERSION}. Argo CD and kustomize create no Helm release; there, pass the tag of the running "
+            f"consul-k8s-control-plane image. {_describe_new_installation()}"
+        )
+        raise Rejected([Finding("bad-consul-version", message, spans=spans, found=found, hint=hint)])
     if pin.consul is None:
         consul = chart_versions.get_consul_version(pin.version)
         message = f"chart {pin.name} installs Consul {consul}, which chartgen does not build charts for"
         expected = f"Consul {' or '.join(consul_versions.load_supported_versions())}"
-        hint = f"{consul_versions.describe_upgrade_path(consul)} ({_describe_upgrade_path(pin)})"
+        hint = _suggest_supported_chart(deployment, pin, user)
         raise Rejected([Finding("bad-consul-version", message, spans=spans, expected=expected, hint=hint)])
     return pin.consul
+
+
+def _suggest_supported_chart(deployment: Deployment, pin: ChartPin, user: Mapping[str, Any]) -> str:
+    """Return the steps from an unsupported chart version to a deployment that can be converted."""
+    oldest = next(iter(consul_versions.load_supported_versions().values()))
+    if not pin.is_before(oldest.control_plane):
+        consul = chart_versions.get_consul_version(pin.version)
+        return f"{consul_versions.describe_upgrade_path(consul)} ({_describe_upgrade_path(pin)})"
+    image = tree.get_value(user, ("server", "image")) or tree.get_value(user, ("global", "image"))
+    path = find_upgrade_path(pin.version, enterprise=image_versions.is_enterprise_image(str(image)))
+    stops = path[: next(count for count, version in enumerate(path, 1) if resolve_pin(version).consul)]
+    span = deployment.chart_version_span or deployment.span
+    return (
+        f"upgrade to Consul {oldest.name} with the official chart first: set the chart version at "
+        f"{span.source}:{span.line} to {', then '.join(stops)}. At each step, update any pinned images, resolve the "
+        "errors of `chartgen check .`, and deploy. Then repeat this command, without --chart-version. "
+        f"{_describe_new_installation()}. To list what each step changes, run `{format_migrate_command(pin, (span,))}`"
+    )
+
+
+def _describe_new_installation() -> str:
+    return f"If the release is not installed yet, pass --chart-version {chart_versions.list_chart_versions()[-1]}"
 
 
 def _describe_upgrade_path(pin: ChartPin) -> str:

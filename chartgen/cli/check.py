@@ -116,13 +116,25 @@ def check(
             findings, finder = [*subjects.findings], TargetFinder(build_file)
             groups = [inputs._replace(files=(*inputs.files, file)) for file in subjects.files] if paths else [inputs]
             for group in groups:
-                findings += _check_inputs(group, options.with_candidates(*finder.inspect_files(group.files)), output)
+                candidates = tuple(finder.inspect_files(group.files))
+                file_findings = _check_inputs(group, options.with_candidates(*candidates), output)
+                is_compiled = any(candidate.consul for candidate in candidates)
+                findings += file_findings if is_compiled else _adapt_to_deployments(file_findings, subjects)
             deployment_findings, entries, unknown_count = _check_deployments(subjects, inputs, options, output)
     findings += deployment_findings
     output.write_check_report(findings, entries)
     if output.format == "text" and (subjects.files or entries or findings or not skip_others):
         _print_check_summary(findings, subjects, unknown_count, output)
     return USAGE_ERROR if subjects.is_empty else get_exit_code(findings, fail_level)
+
+
+def _adapt_to_deployments(findings: list[Finding], subjects: check_paths.CheckSubjects) -> list[Finding]:
+    if not subjects.deployments:
+        return findings
+    # imported lazily: a plain values file is no deployment
+    from chartgen.cli import check_deployments
+
+    return [*check_deployments.suggest_chart_version(findings)]
 
 
 def _check_deployments(

@@ -1,14 +1,17 @@
 """The part of `check` that checks deployments and lists them."""
 
-from collections.abc import Sequence
+import shlex
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Any, NamedTuple
 
 from chartgen.cli.output import Output
-from chartgen.compiler.deployments import DeploymentResult, check_deployment, merge_findings
+from chartgen.compiler.deployments import DeploymentResult, check_deployment, merge_findings, merge_outdated_charts
+from chartgen.compiler.official.relevance import is_hint_about_building
 from chartgen.compiler.options import Options
 from chartgen.discovery.deployment import Deployment, Layer
 from chartgen.findings import Finding
+from chartgen.findings.hints import suggest_command
 from chartgen.report import deployments as report
 from chartgen.values.inputs import ValuesArguments
 from chartgen.values.user_text import replace_nonprintable
@@ -20,6 +23,17 @@ class DeploymentsReport(NamedTuple):
     findings: list[Finding]
     entries: list[dict[str, Any]]
     unknown_count: str
+
+
+def suggest_chart_version(findings: Sequence[Finding]) -> Iterator[Finding]:
+    """Adapt the hints for the values files that no deployment uses to a repository that deploys the official chart."""
+    for finding in findings:
+        if finding.spans and is_hint_about_building(finding):
+            command = f"chartgen check --chart-version CHART_VERSION {shlex.quote(finding.spans[0].source)}"
+            hint = suggest_command(command, "to check this file against the chart version that installs it, run ")
+            yield replace(finding, hint=hint)
+        else:
+            yield finding
 
 
 def check_and_print_deployments(
@@ -38,7 +52,7 @@ def check_and_print_deployments(
             output.detail(f"  {replace_nonprintable(report.describe_unknown(unknown))}")
         results.append(result)
     return DeploymentsReport(
-        merge_findings(results),
+        merge_outdated_charts(merge_findings(results)),
         [report.serialize_deployment(result.deployment, result.unknown) for result in results],
         report.format_unknown_count([*{unknown for result in results for unknown in result.unknown}]),
     )

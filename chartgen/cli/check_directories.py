@@ -8,7 +8,7 @@ from pathlib import Path
 from chartgen import project
 from chartgen.cli import values_search
 from chartgen.cli.chart_options import ChartSelection
-from chartgen.cli.deployment_search import DeploymentSearch
+from chartgen.cli.deployment_search import DeploymentSearch, report_unread_files
 from chartgen.cli.output import Output
 from chartgen.compiler import selection
 from chartgen.findings import Finding, Rejected
@@ -38,9 +38,8 @@ def check_discovered_projects(
     search_result = values_search.find_values_files(
         paths, output, skip_others=skip_others, include_probable=True, known=deployments.classifications
     )
-    findings = [
-        *filter(selection.create_selector(read_build_file().selection, ()).record_and_select, search_result.skipped)
-    ]
+    skipped = [*search_result.skipped, *report_unread_files(deployments.deployments)]
+    findings = [*filter(selection.create_selector(read_build_file().selection, ()).record_and_select, skipped)]
     discovered = {Path(file).resolve() for file in search_result.files if file not in paths}
     # None selects every chart; a chartgen.yaml above the searched directories contributes only the charts that use a
     # discovered file

@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from chartgen.discovery import charts
 from chartgen.discovery.classify import PART_OF_DEPLOYMENT, FileClassification
+from chartgen.discovery.declarations import TEMPLATE_SUFFIXES
 from chartgen.discovery.deployment import Deployment, Discovery
 from chartgen.discovery.repository import Repository
 from chartgen.discovery.snapshot import Snapshot, take_snapshot
@@ -52,6 +53,25 @@ def find_deployments(paths: Sequence[str]) -> DeploymentSearch:
     own_files = frozenset(Path(name).resolve() for deployment in deployments for name in deployment.files)
     has_other_chart = not deployments and any(map(charts.has_other_consul_chart, repositories))
     return DeploymentSearch(deployments, findings, own_files, classifications, has_other_chart, snapshots)
+
+
+def report_unread_files(deployments: Sequence[Deployment]) -> Iterator[Finding]:
+    """Yield a note for each file that Terraform turns into values in a way that chartgen cannot follow."""
+    layers = [layer for deployment in deployments for layer in deployment.layers]
+    read = {span.source for layer in layers for span in layer.source.spans.values()}
+    reasons = {
+        name: unknown.reason
+        for deployment in deployments
+        if deployment.tool == "terraform"
+        for layer in deployment.layers
+        for unknown in layer.unknown
+        if not unknown.path
+        for name in deployment.files - read
+        if name.endswith((".yaml", ".yml", *TEMPLATE_SUFFIXES)) and Path(name).name != "Chart.yaml"
+    }
+    for name, reason in sorted(reasons.items()):
+        hint = "to check its values, pass the output of `terraform show -json` for a plan"
+        yield Finding("file-skipped", f"{name} was not checked: {reason}", spans=(Span(name, 0, 0),), hint=hint)
 
 
 def add_terraform_plan(search: DeploymentSearch, name: str, content: bytes) -> DeploymentSearch:

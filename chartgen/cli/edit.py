@@ -35,6 +35,7 @@ from chartgen.rewrite import subchart
 from chartgen.rewrite.context import EditContext, load_values_files
 from chartgen.rewrite.deployment_fix import DeploymentEdits
 from chartgen.rewrite.tidy import tidy_values_text
+from chartgen.rewrite.upgrade_steps import NEEDS_NEWER_CHART
 from chartgen.rewrite.yaml_edits import NotEditable
 from chartgen.schema import chart_versions
 from chartgen.values import source
@@ -78,8 +79,8 @@ def _resolve_chart_version(_: click.Context, __: click.Parameter, text: str | No
 _FROM_OPTION = click.option(
     "--from", "since", metavar="CHART_VERSION", callback=_resolve_chart_version,
     help="The deployed version of the official chart, as shown by `helm list`. "
-    "Defaults to the version that the file's deployment pins. If no version is known, values that any chart version "
-    "needs are kept.",
+    "Without it, the values that the deployment's pinned chart needs are kept, or else those that any chart version "
+    "needs.",
 )  # fmt: skip
 
 
@@ -151,7 +152,8 @@ def migrate(
 
     With --from, convert the values that this chart version reads, and list the keys and defaults that each step of
     the upgrade path changes. The result may no longer work with that version. Without --from, make only changes that
-    affect no chart version.
+    do not affect the chart version that the file's deployment pins, or else any chart version. For a deployment without
+    a plain values file, only list the steps.
 
     Comments and order are preserved. For -, read standard input and write to standard output.
 
@@ -161,14 +163,26 @@ def migrate(
       chartgen migrate --from 1.4.10 -f base.yaml production.yaml
     """
     search = _find_edited_deployments(files)
-    paths = _find_editable_files(files, search, output, skip_others=skip_others, only_diff=only_diff)
+    paths = _find_editable_files(
+        files, search, output, skip_others=skip_others, only_diff=only_diff and not search.deployments
+    )
     context = EditContext(paths, others, _read_build_file_or_defaults(output), since, search.deployments)
+    edit_deployments.print_upgrade_steps(search.deployments, paths, since, output)
     pinned = {} if since else {path: version for path in paths if (version := context.find_chart_version(path))}
     for path, version in pinned.items():
-        output.info(f"{path}: converting from chart {version}, which its deployment pins")
+        output.info(
+            f"{path}: keeping what chart {version} needs, which its deployment pins; "
+            f"to convert the values when you upgrade, pass --from {version}"
+        )
     if since is None and len(pinned) < len(paths):
         output.info("no chart version given (--from CHART_VERSION); keeping every value that some chart version needs")
-    edit = partial(_fix_in_context, fixes.migrate_values_text, context, unsafe_fixes=unsafe_fixes)
+
+    def edit(text: str, name: str) -> EditResult:
+        migrate_text = partial(
+            fixes.migrate_values_text, convert=bool(since), deployments=context.list_deployments(name)
+        )
+        return _fix_in_context(migrate_text, context, text, name, unsafe_fixes=unsafe_fixes)
+
     return _edit_files(paths, edit, output, only_diff=only_diff, alone=not others)
 
 
@@ -335,7 +349,7 @@ def _edit_files(
         prefix = f"{file}: " if len(paths) > 1 else ""
         for finding in fixed:
             output.info(f"{prefix}{'would fix' if only_diff else 'fixed'}: {_describe_applied_fix(finding)}")
-        output.warn(remaining)
+        output.warn([finding for finding in remaining if not _is_pin_too_old(finding)])
         all_fixed += fixed
         all_remaining += [finding for finding in remaining if finding.code not in (fixes.UNSAFE_FIX, "upgrade-step")]
     if earlier or len(paths) > len(unreadable):
@@ -344,9 +358,15 @@ def _edit_files(
             if only_diff
             else f"{len(all_fixed)} fixed, {len(all_remaining)} remaining"
         )
+    # last, so that it is not lost among the notes
+    output.warn([*dict.fromkeys(filter(_is_pin_too_old, all_remaining))])
     if unreadable:
         raise Rejected(unreadable)
     return int(has_errors(all_remaining) or (only_diff and bool(all_fixed)))
+
+
+def _is_pin_too_old(finding: Finding) -> bool:
+    return finding.code == NEEDS_NEWER_CHART and finding.severity == "error"
 
 
 def _describe_applied_fix(finding: Finding) -> str:
@@ -409,13 +429,14 @@ def _edit_subcharts(
 ) -> EditResult:
     """Edit the subchart values under `keys` in a parent chart's values file."""
     fixed: list[Finding] = []
-    unsafe: list[Finding] = []
+    notes: list[Finding] = []
 
     def edit_subchart(subchart_text: str) -> tuple[str, Sequence[Finding]]:
         new_text, applied, remaining = edit(subchart_text, name)
         # their lines are those of the extracted text
         whole_file = (Span(name, 0, 0),)
-        unsafe.extend(replace(finding, spans=whole_file) for finding in remaining if finding.code == fixes.UNSAFE_FIX)
+        notes.extend(replace(finding, spans=whole_file) for finding in remaining if finding.code == fixes.UNSAFE_FIX)
+        notes.extend(finding for finding in remaining if finding.code in (NEEDS_NEWER_CHART, "upgrade-step"))
         return new_text, applied
 
     for key in keys:
@@ -424,7 +445,7 @@ def _edit_subcharts(
             fixed += applied
         except NotEditable:
             inform(f"{name}: skipped the values under {key}: their YAML cannot be edited safely")
-    return text, fixed, [*_check_subcharts(text, name), *unsafe]
+    return text, fixed, [*_check_subcharts(text, name), *notes]
 
 
 def _check_subcharts(text: str, name: str) -> list[Finding]:

@@ -11,7 +11,8 @@ from chartgen.discovery import declarations
 from chartgen.discovery.deployment import Deployment
 from chartgen.discovery.snapshot import Snapshot
 from chartgen.findings import Finding
-from chartgen.rewrite import fix, shared_text
+from chartgen.report.deployments import describe_deployment
+from chartgen.rewrite import deployment_values, fix, shared_text, upgrade_steps
 from chartgen.rewrite.deployment_fix import DeploymentEdits, DeploymentFixer
 from chartgen.values.user_text import replace_nonprintable
 from chartgen.values.writing import write_file
@@ -96,6 +97,24 @@ def write_edits(before: Snapshot, edits: DeploymentEdits, output: Output, *, onl
             output.write(fix.format_unified_diff(old, new, name, context=0 if secrets else 3))
             if not only_diff:
                 write_file(name, _encode_like_file(name, new))
+
+
+def print_upgrade_steps(
+    deployments: Sequence[Deployment], edited: Sequence[str], since: str | None, output: Output
+) -> None:
+    """List the upgrade steps of each deployment whose values are not all in the `edited` files."""
+    real_paths = {Path(path).resolve() for path in edited}
+    for deployment in deployments:
+        files = {Path(layer.source.name).resolve() for layer in deployment.layers if layer.source.data}
+        if files and files <= real_paths:
+            continue
+        description = replace_nonprintable(describe_deployment(deployment))
+        if version := deployment_values.find_pinned_version([deployment], Options(chart_version=since)):
+            output.info(f"{description}: upgrade steps for its merged values")
+            user = deployment_values.merge_known_values(deployment.layers)
+            output.warn([*upgrade_steps.describe_upgrade_steps(user, version)])
+        else:
+            output.info(f"{description}: to list its upgrade steps, pass --from CHART_VERSION")
 
 
 def describe_manual_fixes(edits: DeploymentEdits) -> Iterator[str]:

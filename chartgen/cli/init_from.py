@@ -17,6 +17,7 @@ from chartgen.cli.output import Output
 from chartgen.discovery.deployment import Deployment
 from chartgen.findings import Finding, Rejected
 from chartgen.report.deployments import describe_deployment
+from chartgen.schema import consul_versions
 from chartgen.values.user_text import replace_nonprintable
 from chartgen.values.writing import write_file
 
@@ -29,11 +30,23 @@ def convert_deployment(path: str, values_file: Path, selector: str | None, chart
         hint = "pass the directory of the repository, or the file that declares the release"
         raise Rejected([*search.findings, Finding("nothing-checked", message, hint=hint)])
     deployment = _choose_deployment(search.deployments, selector)
+    siblings = [
+        other
+        for other in search.snapshots[0].discovery.deployments
+        if other is not deployment and other.span[:2] == deployment.span[:2]
+    ]
     if chart_version is not None:
-        deployment = replace(deployment, chart_version=chart_version, chart_version_span=None)
+        # `helm list` shows consul-1.8.3
+        version = chart_version.removeprefix("consul-")
+        deployment = replace(deployment, chart_version=version, chart_version_span=None)
     plan = plan_adoption(deployment)
     build_file = values_file.with_name(project.FILE)
-    _require_unused_destination(path, values_file, build_file)
+    options = {"--from": path, "--deployment": selector, "--chart-version": chart_version}
+    if consul_versions.is_version_explicit():
+        options["--consul"] = plan.consul
+    _require_unused_destination(
+        [word for flag, text in options.items() if text for word in (flag, text)], values_file, build_file
+    )
     comments = collect_comments(deployment, search.snapshots[0].repository)
     texts = {
         values_file: files.format_values_file(plan, comments),
@@ -43,7 +56,7 @@ def convert_deployment(path: str, values_file: Path, selector: str | None, chart
     for file, text in texts.items():
         write_file(file, text.encode())
     summary = f"wrote {values_file} and {build_file} from {deployment.name}, for Consul {plan.consul}"
-    lines = [summary, "", *instructions.format_instructions(plan, values_file).splitlines()]
+    lines = [summary, "", *instructions.format_instructions(plan, values_file, siblings).splitlines()]
     Output().write("".join(f"{replace_nonprintable(line)}\n" for line in lines))
 
 
@@ -63,7 +76,7 @@ def _choose_deployment(deployments: Sequence[Deployment], selector: str | None) 
     raise click.UsageError("\n".join(map(replace_nonprintable, lines)))
 
 
-def _require_unused_destination(path: str, values_file: Path, build_file: Path) -> None:
+def _require_unused_destination(arguments: Sequence[str], values_file: Path, build_file: Path) -> None:
     """Raise UsageError if the two new files have the same path, or would replace a file or join an existing chart."""
     if values_file == build_file:
         raise click.UsageError(f"With --from, FILE is the values file to create. {project.FILE} is created next to it.")
@@ -73,5 +86,5 @@ def _require_unused_destination(path: str, values_file: Path, build_file: Path) 
     if existing:
         raise click.UsageError(
             f"{existing[0]} already exists, and --from never changes an existing file or chart. Pass a values file in "
-            f"another directory, as in:\n  chartgen init --from {shlex.quote(path)} consul-chart/values.yaml"
+            f"another directory, as in:\n  chartgen init {shlex.join(arguments)} consul-chart/values.yaml"
         )

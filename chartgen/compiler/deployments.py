@@ -10,6 +10,7 @@ from chartgen.compiler.options import Options
 from chartgen.discovery.deployment import Deployment, Layer, Unknown
 from chartgen.discovery.layers import build_unknown_layer
 from chartgen.findings import Finding, Span, format_path
+from chartgen.findings.caveats import adapt_to_deployment
 from chartgen.schema.chart_pin import resolve_pin
 from chartgen.secrets.findings import redact_findings
 from chartgen.secrets.search import Secret
@@ -38,7 +39,7 @@ def check_deployment(deployment: Deployment, options: Options) -> DeploymentResu
         LoadedValues(tuple(sources), read_findings, unknown_paths), _add_deployment_target(options, deployment)
     )
     findings = [
-        _add_fallback_location(finding, deployment)
+        _add_fallback_location(adapt_to_deployment(finding), deployment)
         for finding in unknown_values.select_certain_findings(checked, unknown_paths)
     ]
     if options.chart_version is None and deployment.chart_version is None:
@@ -143,6 +144,17 @@ def merge_findings(results: Sequence[DeploymentResult]) -> list[Finding]:
             if finding.code != "ignore-unused" or _is_reported_by_all(finding, results):
                 findings.setdefault((finding.code, finding.message, finding.spans[:1], finding.found), finding)
     return list(findings.values())
+
+
+def merge_outdated_charts(findings: Sequence[Finding]) -> list[Finding]:
+    """Report each pin once, for the deployment with the most vulnerabilities, and merge equal reports of pins."""
+    outdated = [finding for finding in findings if finding.code == "chart-outdated"]
+    worst = {finding.spans: finding for finding in sorted(outdated, key=lambda finding: finding.found.count("CVE-"))}
+    merged: dict[tuple[str, str], Finding] = {}
+    for finding in (finding for finding in outdated if worst[finding.spans] is finding):
+        first = merged.setdefault((finding.message, finding.found), finding)
+        merged[finding.message, finding.found] = replace(first, spans=(*dict.fromkeys(first.spans + finding.spans),))
+    return [*(finding for finding in findings if finding.code != "chart-outdated"), *merged.values()]
 
 
 def _is_reported_by_all(finding: Finding, results: Sequence[DeploymentResult]) -> bool:

@@ -13,6 +13,7 @@ from chartgen.compiler.baseline import baseline_file
 from chartgen.compiler.options import Options
 from chartgen.diff import causes, charts
 from chartgen.diff.state import FlagChange, ReleaseState
+from chartgen.discovery import declarations, installers
 from chartgen.findings import Finding, Rejected
 from chartgen.impact.effects import is_hook
 from chartgen.impact.object_diff import Change, diff_objects, get_identity
@@ -206,6 +207,8 @@ def load_state(
     paths = list_state_paths(text)
     flags = tuple(("set", part) for part in parts if _is_assignment(part))
     inputs = ValuesArguments((*common.files, *paths), (*common.flags, *flags))  # type: ignore[arg-type]
+    if terraform_files := [path for path in inputs.files if path.endswith(declarations.TERRAFORM_SUFFIXES)]:
+        raise Rejected([installers.report_deployment_file(path, "Terraform") for path in terraform_files])
     first_path = paths[0] if paths else ""
     if charts.is_chart_path(first_path):
         state_inputs = inputs._replace(files=tuple(paths[1:]), flags=inputs.flags[len(common.flags) :])

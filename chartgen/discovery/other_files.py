@@ -6,7 +6,7 @@ from pathlib import PurePath
 from typing import Any
 
 from chartgen import bundle, schema
-from chartgen.discovery import classify
+from chartgen.discovery import classify, installers
 from chartgen.findings import Finding, Hint, running_command
 from chartgen.findings.hints import suggest_command
 from chartgen.schema import removed
@@ -18,8 +18,6 @@ _OTHER_CHARTS = bundle.load_table("other_charts")
 _UNIVERSAL_KEYS = frozenset(("global", "nameOverride", "fullnameOverride"))
 # these commands read no chartgen.yaml and take no patches
 _EDITING_COMMANDS = ("fix", "migrate", "tidy")
-# the objects of Argo CD, Flux and k3s that install charts
-_INSTALLER_KINDS = ("Application", "ApplicationSet", "HelmRelease", "HelmChart", "HelmChartConfig")
 
 
 def summarize_wrong_file(
@@ -81,6 +79,8 @@ def _suggest_deployment(name: str) -> Hint:
     """Return the hint for a deployment tool's file that was passed as a values file."""
     if running_command.get_command_name() in ("check", *_EDITING_COMMANDS):
         return suggest_command("chartgen check .", "list and check the repository's releases of the Consul chart: ")
+    if running_command.get_command_name() == "diff":
+        return installers.suggest_rendered_manifests()
     command = f"chartgen init --from {shlex.quote(name)} consul-chart/values.yaml"
     return suggest_command(command, "extract the Consul chart's values first: ")
 
@@ -92,7 +92,7 @@ def _detect_non_values_file(user: Mapping[str, Any], name: str) -> Finding | Non
     if kind and "apiVersion" in user:
         message, hint = (
             f"this is a Kubernetes object ({kind}), not a values file",
-            _suggest_deployment(name) if kind in _INSTALLER_KINDS else Hint(),
+            _suggest_deployment(name) if kind in installers.INSTALLER_KINDS else Hint(),
         )
         return Finding("object-as-values", message, path=("kind",), found=kind, hint=hint)
     if isinstance(user.get("sops"), Mapping) and "mac" in user["sops"]:

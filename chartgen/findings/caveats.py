@@ -34,6 +34,7 @@ _DISRUPTIVE_KEYS = (
 _DISRUPTIVE_WHEN_DISABLED = ("global.enabled", "server.enabled", "server.connect", "connectInject.enabled")
 # the last key of a name or an image
 _IDENTITY_KEY = re.compile(r"name|\w*[nN]ameOverride|\w+Prefix|consul\w*Namespace|image(?!Pull)\w*")
+_RUN_DIFF = "run `chartgen diff` first"
 _PODS_KEY = re.compile(r"(?<![\w.])pods\.[a-z<]")
 
 
@@ -55,7 +56,15 @@ def warn_of_disruption(hint: Hint, key: str) -> Hint:
 
     `add_caveats` detects most such hints. Call this function directly if the hint's edits do not show the risk.
     """
-    return _append_sentence(hint, f"Changing {key} can disrupt a running cluster; run `chartgen diff` first")
+    return _append_sentence(hint, f"Changing {key} can disrupt a running cluster; {_RUN_DIFF}")
+
+
+def adapt_to_deployment(finding: Finding) -> Finding:
+    """Reword the caveat for values in a deployment, whose files `chartgen diff` does not take."""
+    if not isinstance(finding.hint, Hint) or _RUN_DIFF not in finding.hint:
+        return finding
+    text = finding.hint.replace(_RUN_DIFF, "first run `chartgen diff` on the rendered manifests before and after")
+    return replace(finding, hint=finding.hint.with_text(text))
 
 
 def _is_disruptive(edit: Edit) -> bool:

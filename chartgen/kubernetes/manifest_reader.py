@@ -5,6 +5,7 @@ from collections.abc import Iterator, Mapping
 from itertools import islice
 from typing import Any
 
+from chartgen.discovery.installers import reject_installers
 from chartgen.findings import Finding, Rejected, Span, has_errors
 from chartgen.kubernetes.accessors import get_map
 from chartgen.values.files import detect_encoding
@@ -32,9 +33,14 @@ _ADDED_TO_SERVICES = ("clusterIP", "clusterIPs", "ipFamilies", "ipFamilyPolicy",
 
 
 def parse_if_manifests(name: str, data: bytes) -> list[Mapping[str, Any]]:
-    """Parse a file with `parse_manifests` if it looks like manifests; otherwise return an empty list."""
+    """Parse a file with `parse_manifests` if it looks like manifests; otherwise return an empty list.
+
+    Raise `Rejected` for the objects of a deployment tool, such as a HelmRelease.
+    """
     text = data.decode(detect_encoding(data), errors="replace").removeprefix("\ufeff")
-    return parse_manifests(name, text) if _is_likely_manifest(text) else []
+    objects = parse_manifests(name, text) if _is_likely_manifest(text) else []
+    reject_installers(name, objects)
+    return objects
 
 
 def parse_manifests(name: str, text: str) -> list[Mapping[str, Any]]:

@@ -52,8 +52,11 @@ class EditContext:
 
     def find_chart_version(self, file: str) -> str | None:
         """Return the oldest chart version that a file is deployed with, or None if that is unknown."""
-        deployments = [deployment for deployment, _ in self._find_layers(file)]
-        return self._since or deployment_values.find_pinned_version(deployments, Options())
+        return deployment_values.find_pinned_version(self.list_deployments(file), Options(chart_version=self._since))
+
+    def list_deployments(self, file: str) -> list[Deployment]:
+        """Return the deployments that take values from a file."""
+        return [deployment for deployment, _ in self._find_layers(file)]
 
     def is_in_build_file(self, file: str) -> bool:
         """Return whether a chart of `chartgen.yaml` uses a file."""

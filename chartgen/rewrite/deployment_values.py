@@ -42,10 +42,15 @@ def merge_with_unknown_markers(layers: Sequence[Layer]) -> Any:
 
 
 def find_pinned_version(deployments: Sequence[Deployment], options: Options) -> str | None:
-    """Return the oldest pinned chart version, or None if any deployment lacks an exact version."""
-    pins = [options.chart_version or deployment.chart_version or "" for deployment in deployments]
-    versions = [version for pin in pins if (version := chart_versions.find_recorded_version(pin))]
-    return min(versions, key=consul_versions.parse_version_number) if pins and len(versions) == len(pins) else None
+    """Return the oldest chart version that the options state or that deployments pin.
+
+    Without a version in the options, return None unless each deployment pins an exact version.
+    """
+    pins = [chart_versions.find_recorded_version(deployment.chart_version or "") for deployment in deployments]
+    stated = chart_versions.find_recorded_version(options.chart_version or "")
+    if stated is None and None in pins:
+        return None
+    return min(filter(None, (stated, *pins)), key=consul_versions.parse_version_number, default=None)
 
 
 def build_release_context(deployment: Deployment, options: Options) -> ReleaseContext:

@@ -5,7 +5,7 @@ The result is parsed again, and a fix is skipped if it does not produce the expe
 """
 
 import difflib
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
 from functools import cache
 from typing import Any
@@ -16,10 +16,11 @@ from chartgen import rules, schema, values
 from chartgen.compiler import checks, pipeline
 from chartgen.compiler.options import Options
 from chartgen.discovery import classify
+from chartgen.discovery.deployment import Deployment
 from chartgen.findings import Finding, Fix, KeyPath, Rejected, Span, flatten_findings, format_path, truncate_text
 from chartgen.rewrite import changed_defaults, safety, upgrade_steps, yaml_edits
 from chartgen.rewrite.safety import ReleaseContext
-from chartgen.schema import chart_versions, consul_versions, removed
+from chartgen.schema import removed
 from chartgen.secrets.redact import redact_data, redact_lines
 from chartgen.values import files, merging, source, tree
 from chartgen.values.inputs import LoadedValues
@@ -197,24 +198,28 @@ def migrate_values_text(
     others: Sequence[Source] | None = None,
     *,
     since: str | None = None,
+    convert: bool = True,
     set_elsewhere: Collection[KeyPath] = (),
     releases: Sequence[ReleaseContext] = (),
+    deployments: Sequence[Deployment] = (),
 ) -> tuple[str, list[Finding], tuple[Finding, ...]]:
     """Convert values written for chart version `since` to the current chart.
 
     Return the new text, the findings for the values that were moved or removed, and the remaining findings, including
-    changed defaults. Without `since`, make only changes that affect no chart version. For the other arguments, see
-    `fix_values_text`.
+    changed defaults. Without `since`, make only changes that affect no chart version. Without `convert`, keep what
+    chart `since` needs. It is an error if one of the file's `deployments` pins a chart that is too old for the result.
+    For the other arguments, see `fix_values_text`.
     """
     codes = {"removed-value", *(code for code in rules.index_rules() if code.startswith("removed-"))}
     new_text, resolved, remaining = fix_values_text(
         text, name, codes, others, since=since, set_elsewhere=set_elsewhere, releases=releases
     )
-    if since is not None:
+    if since is not None and convert:
         new_text, converted, remaining = fix_values_text(
             new_text, name, codes, others, since=since, convert=True, releases=releases
         )
-        resolved, remaining = [*resolved, *converted], (*remaining, *_report_oldest_chart(converted, name, since))
+        requirements = upgrade_steps.report_required_chart(converted, name, since, deployments)
+        resolved, remaining = [*resolved, *converted], (*remaining, *requirements)
     old_user = values.merge_sources([*(others or ()), source.read_text(text, name)])
     if old_user and (
         classify.explain_not_values(old_user) or classify.classify_values(old_user, chosen=True).verdict == "other"
@@ -230,18 +235,6 @@ def migrate_values_text(
         )
     defaults = changed_defaults.report_default_changes(sources, old_user, since)
     return new_text, resolved, (*remaining, *defaults, *upgrade_steps.describe_upgrade_steps(old_user, since))
-
-
-def _report_oldest_chart(converted: Sequence[Finding], name: str, since: str) -> Iterator[Finding]:
-    """Report the minimum chart version that the converted values require, if any were converted."""
-    entries = [entry for finding in converted if (entry := removed.find_removal(finding.path))]
-    if entries:
-        oldest = chart_versions.get_next_version(
-            max((entry.last for entry in entries), key=consul_versions.parse_version_number)
-        )
-        message = f"the converted values require chart {oldest} or later"
-        hint = f"keep using the previous values with chart {since} and with any upgrade step before {oldest}"
-        yield Finding("needs-newer-chart", message, spans=(Span(name, 0, 0),), hint=hint)
 
 
 def _is_in_file(finding: Finding, name: str) -> bool:

@@ -1,18 +1,43 @@
 """List what each step of the upgrade path from an official chart version changes for a set of values."""
 
 import json
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
 from typing import Any
 
 from chartgen.compiler.official import keys, upgrades
-from chartgen.findings import Finding, KeyPath, format_path
+from chartgen.discovery.deployment import Deployment
+from chartgen.findings import Finding, KeyPath, Span, format_path
 from chartgen.rewrite import changed_defaults
 from chartgen.rules import image_versions
-from chartgen.schema import chart_pin, chart_versions
+from chartgen.schema import chart_pin, chart_versions, consul_versions, removed
 from chartgen.values import merging, tree
 
+NEEDS_NEWER_CHART = "needs-newer-chart"
 _MAX_VALUE_LENGTH = 30
+
+
+def report_required_chart(
+    converted: Sequence[Finding], name: str, since: str, deployments: Sequence[Deployment]
+) -> Iterator[Finding]:
+    """Report the chart version that converted values require, with an error for each deployment that pins less."""
+    versions = [entry.last for finding in converted if (entry := removed.find_removal(finding.path))]
+    if not versions:
+        return
+    required = chart_versions.get_next_version(max(versions, key=consul_versions.parse_version_number))
+    message = f"the converted values require chart {required} or later"
+    hint = f"keep using the previous values with chart {since} and with any upgrade step before {required}"
+    yield Finding(NEEDS_NEWER_CHART, message, spans=(Span(name, 0, 0),), hint=hint)
+    for deployment in deployments:
+        if deployment.chart_version and chart_pin.resolve_pin(deployment.chart_version).is_before(required):
+            span = deployment.chart_version_span or deployment.span
+            yield Finding(
+                NEEDS_NEWER_CHART,
+                f"{message}, but {deployment.name} pins {deployment.chart_version}",
+                "harmful",
+                spans=(span,),
+                hint=f"keep the previous {name} until the version at {span.source}:{span.line} is {required} or later",
+            )
 
 
 def describe_upgrade_steps(user: Mapping[str, Any], since: str) -> Iterator[Finding]:

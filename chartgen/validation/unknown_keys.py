@@ -154,7 +154,8 @@ def _suggest_candidate(key: _UnknownKey, candidate: _KeyCandidate) -> Hint:
         )
     if target == (key.name,):
         return Hint(f"{key.name} belongs at the top level, not under {format_path(key.parent)}", alternatives)
-    question = f"did you mean {format_path(_extend_candidate_path(candidate))}?"
+    is_section_typo = candidate.is_certain and len(target) == len(key.path) == 1
+    question = f"did you mean {format_path(target if is_section_typo else _extend_candidate_path(candidate))}?"
     if _changes_immutable_value(target, candidate.value):
         return Hint(f"{question} It cannot change after the first install")
     return Hint(question, alternatives)

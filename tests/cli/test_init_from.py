@@ -114,7 +114,10 @@ def test_defaults_of_the_pinned_chart_are_kept_or_listed(tmp_path):
     assert "global.imageK8S will change from hashicorp/consul-k8s-control-plane:1.8.11" in result.stdout
 
 
-@pytest.mark.parametrize(("version", "hint"), [("1.4.3", "upgrade path: chart 1.4.3 →"), ("2.x", "--chart-version")])
+@pytest.mark.parametrize(
+    ("version", "hint"),
+    [("1.4.3", "set the chart version at helmfile.yaml:7 to 1.6.10, then 1.8.18."), ("2.x", "--chart-version")],
+)
 def test_consul_version_is_never_guessed(tmp_path, version, hint):
     result = convert(tmp_path, {"helmfile.yaml": format_helmfile("", version=version)})
     assert (result.returncode, list(read_tree(tmp_path))) == (1, ["helmfile.yaml"])

@@ -142,11 +142,16 @@ def test_tidy_uses_the_chart_version_and_lower_layers_of_the_deployment(tmp_path
     assert (tmp_path / "values.yaml").read_text() == "global:\n  logLevel: info\n"
 
 
-def test_fix_keeps_what_the_pinned_chart_needs_and_migrate_converts_it(tmp_path):
+def test_only_migrate_with_a_version_converts_what_the_pinned_chart_needs(tmp_path):
     values = "connectInject:\n  enabled: true\ncontroller:\n  enabled: true\n"
     helmfile = format_helmfile("values: [values.yaml]", version="0.49.8")
     write_repository(tmp_path, {"helmfile.yaml": helmfile, "values.yaml": values})
     assert run_chartgen("fix", ".", cwd=tmp_path).returncode == 0
     assert (tmp_path / "values.yaml").read_text() == values
-    assert "converting from chart 0.49.8" in run_chartgen("migrate", ".", cwd=tmp_path).stderr
+    for arguments in (["migrate"], ["tidy"], ["fix", "--from", "1.4.10"], ["tidy", "--from", "1.4.10"]):
+        assert "0 fixed" in run_chartgen(*arguments, ".", cwd=tmp_path).stderr
+        assert (tmp_path / "values.yaml").read_text() == values
+    converted = run_chartgen("migrate", "--from", "0.49.8", ".", cwd=tmp_path)
+    assert converted.returncode == 1
+    assert converted.stderr.endswith("until the version at helmfile.yaml:7 is 1.0.0 or later\n\n1 error\n")
     assert "controller" not in (tmp_path / "values.yaml").read_text()

@@ -5,7 +5,7 @@ from dataclasses import replace
 from typing import Any
 
 from chartgen import schema
-from chartgen.findings import Finding, Hint, KeyPath, format_path, limit_findings, truncate_text
+from chartgen.findings import Finding, Fix, Hint, KeyPath, flatten_findings, format_path, limit_findings, truncate_text
 from chartgen.findings.hints import remove
 from chartgen.schema import chart_versions, nodes, removed, suggest
 from chartgen.schema.chart_pin import ChartPin
@@ -26,11 +26,20 @@ def check_pinned_keys(
 ) -> tuple[Mapping[str, Any], list[Finding]]:
     """Check keys against the pinned chart. Return the values left for schema validation, and the findings."""
     effective = merging.apply_defaults(user, chart_versions.get_default((), pin.version))
-    described, findings = user, []
+    described, findings, removals = user, [], _find_removals(user)
     for path, finding in _iter_excluded_keys(user, (), effective, pin):
         described = tree.remove_value(described, path)
+        if finding and finding.code == "removed-value":
+            finding = replace(finding, fix=removals.get(path))
         findings += [validator.locate_finding(finding, sources)] if finding else []
     return described, limit_findings(findings)
+
+
+def _find_removals(user: Mapping[str, Any]) -> dict[KeyPath, Fix]:
+    """Return the fixes for the removed keys that have no replacement, by path."""
+    conversions = removed.find_conversions(user, merging.apply_defaults(user, schema.load_defaults()))
+    fixes = (finding.fix for finding in flatten_findings(conversions))
+    return {fix.path: fix for fix in fixes if fix and fix.action == "remove"}
 
 
 def get_table_path(path: KeyPath) -> KeyPath:

@@ -11,6 +11,7 @@ from chartgen import rules
 from chartgen.compiler.official import keys
 from chartgen.findings import Finding, Hint, KeyPath
 from chartgen.findings.hints import REMOVED, Edit, combine_hints, remove, set_to, set_to_user_choice
+from chartgen.rules import image_versions
 from chartgen.schema import chart_versions, nodes
 from chartgen.schema.chart_pin import ChartPin
 from chartgen.values import tree
@@ -65,7 +66,7 @@ def select_relevant_findings(
         elif _is_about_structure(finding):
             selected.append(_adapt_structure_finding(finding, pin))
         elif _is_relevant_to_pin(finding, user, pin):
-            adapted = _restrict_hint(finding, pin)
+            adapted = _adapt_image_finding(_restrict_hint(finding, pin), user, pin)
             selected.append(adapted if pin.is_compiled else _downgrade_to_warning(adapted, pin))
     return selected
 
@@ -153,6 +154,26 @@ def _restrict_hint(finding: Finding, pin: ChartPin) -> Finding:
         return finding
     hints = [combine_hints(*map(_describe_edit, edits)) for edits in usable]
     return replace(finding, hint=reduce(or_, hints) if hints else "", fix=None)
+
+
+def is_hint_about_building(finding: Finding) -> bool:
+    """Return whether a finding's hint assumes that chartgen builds the chart."""
+    return "--consul" in finding.hint or "chartgen has no chart" in finding.hint
+
+
+def _adapt_image_finding(finding: Finding, user: Mapping[str, Any], pin: ChartPin) -> Finding:
+    """Suggest an official chart that matches an image, instead of a chart that chartgen builds."""
+    if finding.code not in _IMAGE_CODES or not is_hint_about_building(finding):
+        return finding
+    consul = image_versions.infer_consul_version(str(tree.get_value(user, finding.path)))
+    charts = [
+        version
+        for version in chart_versions.list_chart_versions()
+        if image_versions.parse_minor_version(chart_versions.get_consul_version(version)) == consul
+    ]
+    chart = f"chart {charts[-1]}, which matches this image" if charts else "a chart version that matches this image"
+    hint = f"pin {chart}, or upgrade Consul in steps until the images match chart {pin.name}"
+    return replace(finding, message=finding.message.replace("the chart is built", f"chart {pin.name} is"), hint=hint)
 
 
 def _describe_edit(edit: Edit) -> Hint:

@@ -1,5 +1,6 @@
 """Report the known vulnerabilities of a pinned chart version, and its upgrade path."""
 
+import shlex
 from collections.abc import Iterator, Mapping
 from typing import Any
 
@@ -52,8 +53,14 @@ def report_outdated_chart(pin: ChartPin, checked: CheckResult, spans: tuple[Span
         "unwise" if vulnerabilities else "note",
         spans=spans,
         found=_format_cves_by_image(assessed, vulnerabilities),
-        hint=_suggest_upgrade(pin, path, overridden),
+        hint=_suggest_upgrade(pin, path, overridden, spans),
     )
+
+
+def format_migrate_command(pin: ChartPin, spans: tuple[Span, ...]) -> str:
+    """Return the command that lists the upgrade steps. `spans` locate the pin, if a deployment has it."""
+    since = "" if spans and pin.resolution == "exact" else f" --from {pin.version}"
+    return f"chartgen migrate{since} --diff {shlex.quote(spans[0].source) if spans else 'FILE'}"
 
 
 def _get_consul_minor(version: str) -> tuple[int, int]:
@@ -130,7 +137,7 @@ def _iter_caveats(pin: ChartPin, unassessed: list[str], checked: CheckResult) ->
         yield f"The list may be incomplete: chartgen has no data before {first_year} or for this chart's Envoy image"
 
 
-def _suggest_upgrade(pin: ChartPin, path: list[str], overridden: list[str]) -> str:
+def _suggest_upgrade(pin: ChartPin, path: list[str], overridden: list[str], spans: tuple[Span, ...]) -> str:
     """Return the hint for an outdated chart: the upgrade path, and the overridden images to update."""
     keys = " and ".join(overridden)
     if not path:
@@ -138,5 +145,5 @@ def _suggest_upgrade(pin: ChartPin, path: list[str], overridden: list[str]) -> s
     sentences = [f"upgrade path: {' → '.join([pin.name, *path])}"]
     if overridden:
         sentences.append(f"Update {keys} at each step, because the chart does not change an image that you set")
-    sentences.append(f"`chartgen migrate --from {pin.version} --diff FILE` lists what each step changes")
+    sentences.append(f"To list what each step changes, run `{format_migrate_command(pin, spans)}`")
     return ". ".join(sentences)

@@ -85,6 +85,9 @@ def _identify_chart(repository: Repository, source: Node) -> Chart:
         return identify_versioned_chart(source.get("chart").text, url, revision)
     if url and url.startswith("oci://"):
         return identify_versioned_chart(url, None, revision)
+    if source.get("ref").is_set and not source.get("path").is_set:
+        # it only supplies values files
+        return None
     return identify_git_chart(repository, url, source.get("path"), revision)
 
 

@@ -90,12 +90,13 @@ def identify_versioned_chart(name: str | None, url: str | None, version: Node) -
 
 def identify_git_chart(repository: Repository, url: str | None, path: Node, revision: Node) -> Chart:
     """Identify the chart at a path in a Git repository. Prefer a local chart at the same path."""
-    if path.text is None:
-        return None
-    if url and charts.is_official_git_chart(url, path.text):
+    # without a path, the chart can only be at the root
+    if url and (path.text is not None or not path.is_set) and charts.is_official_git_chart(url, path.text or ""):
         is_tag = re.fullmatch(r"v?\d+\.\d+\.\d+\S*", revision.text or "")
         version = charts.normalize_version(revision.text) if is_tag else None
         return ChartIdentity("official", version, revision.value_span if is_tag else None)
+    if path.text is None:
+        return None
     if metadata := find_path_from_root(repository, f"{path.text or '.'}/Chart.yaml", path.document.name):
         return str(PurePosixPath(metadata).parent)
     identity = charts.identify_remote_chart(path.text, url)

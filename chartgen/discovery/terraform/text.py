@@ -129,6 +129,19 @@ class Text:
                 location = location._replace(end=piece.location.end)
         return location
 
+    def relocate(self, copy: Document, original: "Text") -> "Text":
+        """Point the pieces that come from `copy`, which holds the string of `original`, to where that is written."""
+        pieces: list[Piece] = []
+        for piece in self.pieces:
+            document, start, end = piece.location
+            if document is not copy:
+                pieces.append(piece)
+            elif piece.text == piece.location.text and not piece.reason:
+                pieces += (part._replace(guards=piece.guards) for part in original.slice(start, end).pieces)
+            else:
+                pieces.append(piece._replace(location=original.locate(start, end) or piece.location))
+        return Text(tuple(pieces))
+
     def with_guard(self, guard: Guard) -> "Text":
         """Return a copy with each piece marked as belonging to a branch that may not be taken."""
         return Text(tuple(piece._replace(guards=piece.guards | {guard}) for piece in self.pieces))

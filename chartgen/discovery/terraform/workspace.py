@@ -99,10 +99,15 @@ class Workspace:
         return _make_file_value(document)
 
     def render_template(self, template: Value, names: Value) -> Value:
-        """Render the text of a file as a template with the variables in the map `names`."""
-        template.as_string()
-        if (document := find_whole_file(template)) is None:
-            raise NotKnownError("chartgen only renders templates that are files")
+        """Render a string as a template with the variables in the map `names`."""
+        text = template.as_string()
+        if (document := find_whole_file(template)) is not None:
+            return self._render_document(document, names)
+        document = Document(template.location.document.name, text)
+        rendered = self._render_document(document, names)
+        return Value(rendered.as_text().relocate(document, template.as_text()), template.location)
+
+    def _render_document(self, document: Document, names: Value) -> Value:
         try:
             node = parse_template(document)
         except HclSyntaxError:

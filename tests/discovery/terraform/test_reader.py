@@ -114,14 +114,14 @@ def test_vendored_chart_states_the_version() -> None:
 
 def test_invalid_file_is_reported_and_the_others_are_read() -> None:
     write_files({"main.tf": NAMED_RELEASE, "broken.tf": 'locals {\n  password = "hunter2" ]\n}\n'})
-    deployments, _, (finding,) = read_deployments(Repository())
+    deployments, _, (finding,), _ = read_deployments(Repository())
     assert (len(deployments), finding.severity, finding.spans[0].source) == (1, "warning", "broken.tf")
     assert "hunter2" not in repr(finding)
 
 
 def test_disabled_release_is_reported_as_skipped() -> None:
     write_files({"main.tf": make_release("count = var.on ? 1 : 0") + 'variable "on" { default = false }'})
-    deployments, _, (finding,) = read_deployments(Repository())
+    deployments, _, (finding,), _ = read_deployments(Repository())
     assert (deployments, finding.code, finding.severity) == ((), "file-skipped", "note")
 
 
