@@ -127,12 +127,15 @@ def _explain_major_bump(changes: Sequence[Change]) -> str:
         for effect in impact.effects
         if effect.consequence in HARMFUL_CONSEQUENCES or effect.needs_operator
     ]
+    advice = [item for item in advise_on_upgrade(changes) if item.consequence != "nothing"]
     reasons += [
-        (advice.consequence, _summarize_advice(advice))
-        for advice in advise_on_upgrade(changes)
-        if advice.consequence != "nothing"
+        (item.consequence, f"{item.about}: {item.label or item.reason}")
+        for item in advice
+        if item.about != unverified.SUBJECT
     ]
-    return next((text for severity in CONSEQUENCES for consequence, text in reasons if consequence == severity), "")
+    # a specific reason explains more than a list of unverified fields
+    by_severity = (text for severity in CONSEQUENCES for consequence, text in reasons if consequence == severity)
+    return next(by_severity, next((item.reason for item in advice if item.about == unverified.SUBJECT), ""))
 
 
 def _predict_effects(change: Change, changes: Sequence[Change], index: WorkloadIndex) -> Iterator[Effect]:
@@ -163,13 +166,6 @@ def _check_rollback_data_loss(added: Change, changes: Sequence[Change]) -> Itera
     removal = _predict_removal_effect(replace(added, what="removed", old=added.new, new=None), ())
     if removal.consequence == "loses-data" and not _is_first_installation(changes):
         yield create_effect("rollback-loses-data", added, reason=removal.reason)
-
-
-def _summarize_advice(advice: Advice) -> str:
-    """Return advice as one line that explains a major version bump."""
-    # only the reason names the unverified fields
-    is_unverified = advice.about == unverified.SUBJECT
-    return advice.reason if is_unverified else f"{advice.about}: {advice.label or advice.reason}"
 
 
 def _is_first_installation(changes: Sequence[Change]) -> bool:

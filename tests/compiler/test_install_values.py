@@ -146,7 +146,9 @@ def test_install_time_value_without_effect_is_reported(tmp_path, late, patch, me
         cwd=tmp_path, capture_output=True, text=True, check=True,
     )  # fmt: skip
     warnings = [line for line in done.stderr.splitlines() if line.startswith("warning")]
-    assert warnings == ([f"warning[install-value-without-effect]: {late} {message}"] if message else [])
+    assert warnings == (
+        [f"warning[install-value-without-effect]: setting {late} at install time {message}"] if message else []
+    )
 
 
 @pytest.mark.slow

@@ -150,7 +150,8 @@ def test_second_runbook_waits_for_the_first() -> None:
 
 def test_enabling_peering_is_not_a_tls_change_for_client_agents() -> None:
     running = f"{TLS},client.enabled=true,meshGateway.enabled=true"
-    assert compare(running, f"{running},global.peering.enabled=true")["consul"] == []
+    advice = compare(running, f"{running},global.peering.enabled=true")["consul"]
+    assert [item["about"] for item in advice] == ["other changes"]
 
 
 def test_renamed_deployment_names_its_replacement() -> None:

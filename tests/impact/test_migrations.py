@@ -158,7 +158,8 @@ def test_consul_upgrade_path_is_checked(old: str, new: str, way: str) -> None:
     sides = [f"{example},global.image=hashicorp/consul:{version}" for version in (old, new)]
     changes = compare_sides(*sides)
     told = {one.about: one.steps for one in consul.advise_on_consul_changes(changes)}
-    assert effects.choose_bump(changes) == ("major" if told else "patch")
+    # even a supported step changes the Consul version
+    assert effects.choose_bump(changes) == "major"
     assert told.keys() - {"Consul version"} == (
         {"Consul Enterprise license"} if (old[0], new[0], new[-4:]) == ("1", "2", "-ent") else set()
     )

@@ -17,8 +17,8 @@ def reader(tmp_path: Path) -> Reader:
 
 
 def test_the_first_chart(reader: Reader) -> None:
-    first = blocks("README.md")[0]
-    said = reader.run(first, leave_out="uv |helm ")
+    (first,) = (block for block in blocks("README.md") if "helm install" in block)
+    said = reader.run(first, leave_out="helm ")
     # the page installs what the build tells to install
     (install,) = (line for line in first.splitlines() if line.startswith("helm install"))
     assert install in said

@@ -115,6 +115,15 @@ def test_workaround_makes_the_upgrade_possible(file: Path, tmp_path: Path) -> No
     assert effects.predict_consequence(object_diff.diff_objects(left, new, "consul")) != "refused"
 
 
+DEPLOYMENT = """\
+namespace: consul
+helmCharts:
+- name: consul
+  repo: https://helm.releases.hashicorp.com
+  version: 2.0.3
+  releaseName: consul
+  valuesInline: {server: {replicas: 3}}
+"""
 # the project in which the examples run
 USED = f"""
 for name in values base staging production old new main values-2019; do echo 'server: {{replicas: 3}}' > $name.yaml; done
@@ -150,6 +159,7 @@ def test_examples_in_help_run(name: str, used: Reader, tmp_path: Path) -> None:
         folder = tmp_path / str(number)
         if name == "init":
             folder.mkdir()
+            (folder / "kustomization.yaml").write_text(DEPLOYMENT)
         else:
             shutil.copytree(used.folder, folder)
         # one needs a registry, the other waits for an editor: only their flags are checked

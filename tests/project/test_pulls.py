@@ -137,7 +137,7 @@ def test_hint_after_a_rejected_push_builds_the_next_version(has_build_file: bool
             (tmp_path / "chartgen.yaml").write_text(charts)
         refused = run_process(*push, cwd=tmp_path)
         assert refused.returncode == 1 and "error[version-published]" in refused.stderr, refused.stderr
-        (command,) = re.findall("`chartgen (.*?)`", refused.stderr)
+        (command,) = re.findall(r"(?m)(?:`|^ +)chartgen ([^`\n]*)", refused.stderr)
         built = run_process(*command.split(), cwd=tmp_path)
     assert built.returncode == 0, built.stderr
     assert [entry["version"] for entry in index.read_index(tmp_path / "charts").entries["consul"]] == ["0.1.1", "0.1.0"]
