@@ -77,7 +77,7 @@ def _check_chart_name(name: object) -> Iterator[Finding]:
 
 
 def _check_chart_version(version: object) -> Iterator[Finding]:
-    """Report an invalid chart version: an error if Helm rejects it, or a warning if it is not SemVer (1.2)."""
+    """Report a chart version that Helm rejects (an error), or that is not strict SemVer, such as 1.2 (a warning)."""
     is_usable = isinstance(version, str) and re.fullmatch(_HELM_VERSION, version) is not None
     if not is_usable or index.try_parse_version(str(version)) is None:
         yield Finding(

@@ -38,23 +38,24 @@ _SECRET_IN_OPTIONS = (
 
 
 class RebuildPlan(NamedTuple):
-    """How a runbook's steps rebuild the running chart.
+    """How a runbook's steps rebuild the running chart."""
 
-    `arguments` are passed to `chartgen build`, and `late` has the keys of the install-time values. `is_compared` is
-    true if the previous chart version was found, and `difference` then says why the build would not reproduce it.
-    """
-
+    # the arguments for `chartgen build`
     arguments: Sequence[str]
+    # the keys of the install-time values
     late: Sequence[str] = ()
+    # why the build would not reproduce the previous chart version; empty if it would, or if there is none
     difference: str = ""
+    # whether a previous chart version was found
     is_compared: bool = False
 
 
 class Runbook(NamedTuple):
-    """A rendered runbook. `blockers` lists the reasons why it does not apply to the values."""
+    """A rendered runbook."""
 
     name: str
     title: str
+    # the reasons why the runbook does not apply to the values
     blockers: tuple[str, ...]
     text: str
 
@@ -126,7 +127,7 @@ def _has_secret(text: str) -> bool:
 
 
 def _extend_agent_config(config: Any, options: Mapping[str, Any]) -> str:
-    """Merge options into an agent configuration and return JSON, or "" if the configuration is not JSON."""
+    """Merge options into an agent configuration and return JSON, or "" if the configuration is invalid JSON."""
     try:
         parsed = json.loads(config or "{}") if isinstance(config, str) else dict(config or {})
         return json.dumps(always_merger.merge(parsed, tree.copy_tree(options)))

@@ -41,7 +41,7 @@ def _read_install_helpers() -> str:
 
 
 def _use_chart_schema(method: Callable[..., T]) -> Callable[..., T]:
-    """Run a chart method with the schema of the chart's Consul version, inside `exporting_rejections`."""
+    """Decorate a chart method to run with the schema of its Consul version and to raise public `Diagnostic`s."""
 
     @wraps(method)
     def wrapper(chart: "Chart", *args: Any, **kwargs: Any) -> T:

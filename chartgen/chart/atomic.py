@@ -56,7 +56,7 @@ def use_staging_directory(parent: Path) -> Iterator[Path]:
 
 
 def _delete_stale_staging_directories(parent: Path) -> None:
-    """Delete the staging directories in `parent` that are more than an hour old."""
+    """Delete the staging directories in `parent` that were last modified more than an hour ago."""
     with suppress(OSError):
         for directory in parent.glob(_STAGING_PREFIX + "[0-9a-f]" * 16):
             if time.time() - directory.stat().st_mtime > _STALE_SECONDS:

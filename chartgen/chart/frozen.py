@@ -78,7 +78,7 @@ def is_accepted_override(
     install_paths: Sequence[KeyPath],
     chart_schema: Mapping[str, Any],
 ) -> bool:
-    """Return whether `values` differ from the build-time values only in valid install-time values."""
+    """Return whether `values` equal the `built` values apart from install-time values, which must be valid."""
     for path in install_paths:
         section = tree.get_value(chart_schema, [step for key in path[:-1] for step in ("properties", key)])
         limits = {"allOf": tree.get_value(section, ("properties", path[-1], "allOf")) or []}

@@ -12,12 +12,11 @@ from chartgen.values.placeholders import PLACEHOLDER_START
 
 
 class ImageUsage(NamedTuple):
-    """A reference to an image in a Kubernetes object.
+    """A reference to an image in a Kubernetes object."""
 
-    `object` is a title such as `Deployment/consul-gateway`, and `by` is a location such as `container consul`.
-    """
-
+    # the object's kind and name, such as `Deployment/consul-gateway`
     object: str
+    # the part of the object that has the reference, such as `container consul`
     by: str
     path: KeyPath
 
@@ -56,7 +55,7 @@ def collect_images(objects: Iterable[Mapping[str, Any]]) -> tuple[Image, ...]:
 
 
 def list_image_names(documents: Iterable[Document]) -> list[str]:
-    """Return the sorted image names in the documents, omitting names that contain install-time values."""
+    """Return the sorted image names in the documents, omitting names that are only known at install time."""
     return sorted(
         {
             image

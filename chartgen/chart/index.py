@@ -37,7 +37,7 @@ class Index(NamedTuple):
         return next((entry for entry in self.entries.get(name, ()) if entry["version"] == version), None)
 
     def find_previous_entry(self, name: str, version: str) -> Entry | None:
-        """Return the newest entry whose version is at most `version`, or the newest entry if `version` is `auto`."""
+        """Return the newest entry whose version is at most `version`, or None. `auto` sets no upper limit."""
         limit = try_parse_version(version)
         versions = ((try_parse_version(entry["version"]), entry) for entry in self.entries.get(name, ()))
         return next(

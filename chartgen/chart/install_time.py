@@ -113,7 +113,7 @@ def make_template_renderer(
 
 
 def _evaluate_release_expressions(values: Mapping[str, Any], release: str, namespace: str) -> dict[str, str]:
-    """Map each template expression for a release name or namespace, such as `.Release.Name`, to its result."""
+    """Map each template expression about the Helm release, such as `.Release.Name`, to its result."""
     return {
         ".Release.Name": release,
         ".Release.Namespace": namespace,

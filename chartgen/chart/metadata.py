@@ -112,7 +112,7 @@ def parse_values_files(annotations: Mapping[str, Any]) -> tuple[str, ...]:
 
 
 def get_consul_version(chart_yaml: Mapping[str, Any]) -> str | None:
-    """Return the Consul version that a chart is for, or None if chartgen does not support it."""
+    """Return the Consul version that a chart was built for, or None if it is missing or unsupported."""
     # older charts have only appVersion
     annotations = chart_yaml.get("annotations")
     version = annotations.get(CONSUL) if isinstance(annotations, Mapping) else None

@@ -59,27 +59,29 @@ Folder: TypeAlias = Literal["version", "name", "none"] | bool
 
 
 class ChartContent(NamedTuple):
-    """A chart ready to be written: its files, the data of Chart.yaml, the archive and the archive's SHA-256."""
+    """A chart that is ready to be written."""
 
     name: str
     version: str
+    # the content of each file, by its path in the chart
     files: Mapping[str, str]
+    # the data of Chart.yaml
     metadata: Mapping[str, Any]
     archive: bytes
+    # the SHA-256 of the archive
     digest: str
+    # the paths of the files that the build read, which must not be overwritten
     inputs: tuple[str, ...] = ()
 
 
 class Published(NamedTuple):
-    """A chart in an output directory.
+    """A chart in an output directory."""
 
-    `folder` is the chart directory or, if there is none, the directory that contains the archive. `written` is false if
-    the chart was already there.
-    """
-
+    # the chart directory or, if there is none, the directory that contains the archive
     folder: Path
     archive: Path
     digest: str
+    # false if the chart was already there
     written: bool
 
     @property

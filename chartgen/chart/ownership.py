@@ -88,7 +88,7 @@ def _has_checksum(content: bytes, checksum: str | None) -> bool:
 
 
 def _hash_matching_archive(files: Mapping[str, bytes], archives: Iterable[Path]) -> dict[str, str] | None:
-    """Return the file checksums of the first archive whose Chart.yaml matches `files`, or None."""
+    """Return the file checksums of the first archive that has the same Chart.yaml as `files`, or None."""
     for archive in archives:
         packed = _try_read_archive(archive)
         if packed.get("Chart.yaml") == files["Chart.yaml"]:

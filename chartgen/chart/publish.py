@@ -23,15 +23,14 @@ _ARCHIVE, _DIRECTORY = "chart.tgz", "chart"
 
 
 class StagedChart(NamedTuple):
-    """A chart that is ready to be moved into the output directory.
-
-    `staging` holds its archive and chart directory, `folder` selects the layout, and `inputs` are the files that the
-    build read.
-    """
+    """A chart that is ready to be moved into the output directory."""
 
     entry: index.Entry
+    # the directory that holds the archive and the chart directory
     staging: Path
+    # the layout of the output directory, as for --folder
     folder: Folder = "version"
+    # the paths of the files that the build read, which must not be overwritten
     inputs: tuple[str, ...] = ()
 
 
@@ -151,7 +150,7 @@ def _move_charts(
 def _move_chart(
     chart: StagedChart, root: Path, old_index: index.Index, rollback: ExitStack
 ) -> Published | OSError | Rejected:
-    """Move one chart into the output directory. `rollback` undoes the move if a later step fails."""
+    """Move one chart into the output directory; return it or the error. Register the undo steps on `rollback`."""
     digest = str(chart.entry["digest"])
     folder, archive = get_chart_paths(chart.entry, root, chart.folder)
     try:
@@ -194,7 +193,7 @@ def get_chart_paths(entry: index.Entry, root: Path, folder: Folder = "version") 
 
 
 def _require_same_digest(entry: index.Entry, digest: str, root: Path) -> None:
-    """Raise `Rejected` if the version is already published with different content."""
+    """Raise `Rejected` unless the published version's index entry has the digest `digest`."""
     if entry.get("digest") == digest:
         return
     reject(

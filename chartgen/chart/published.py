@@ -57,7 +57,7 @@ def read_branch_index(root: Path) -> index.Index:
 def _find_committed_entry(root: Path, name: str, stored_index: index.Index) -> index.Entry | None:
     """Return the index entry for the chart at `root/name`.
 
-    Return None if there is no such chart, or if it is already the newest version in the index.
+    Return None if there is no valid chart there, or if it is already the newest version in the index.
     """
     directory = root / name
     if not (directory / "Chart.yaml").is_file():

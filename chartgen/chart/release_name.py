@@ -29,14 +29,15 @@ _GUARD = """\
 
 
 class ReleaseNameLimit(NamedTuple):
-    """The maximum lengths of the release name and of `consul.fullname`.
+    """The length limit that a chart's object names impose on the release name."""
 
-    `kind` and `ending` are the kind and name suffix of the object that imposes the limit.
-    """
-
+    # the maximum length of the release name
     most: int
+    # the maximum length of `consul.fullname`
     fullname: int
+    # the kind of the object that imposes the limit
     kind: str
+    # the suffix of that object's name
     ending: str
 
     def guard(self) -> str:

@@ -44,11 +44,13 @@ from chartgen.values.writing import write_file
 
 
 class BuildOptions(NamedTuple):
-    """The build options that have no key in `chartgen.yaml`. With `check`, nothing is written."""
+    """The build options that have no key in `chartgen.yaml`."""
 
     bump: VersionBump | None
     plain_http: bool
+    # whether to only report stale charts, without writing anything
     check: bool
+    # the address of a Dask scheduler
     scheduler: str | None
 
 
@@ -280,7 +282,7 @@ def _compile_chart(build: Build, inputs: ValuesArguments, transforms: Transforms
 
 
 def _add_baseline(requested: Build, transforms: Transforms | None) -> Transforms | None:
-    """Return the transforms with a baseline added, from --baseline or from the stored baseline file."""
+    """Return the transforms with the baseline from --baseline or, if one exists, the stored baseline file."""
     if requested.baseline is None:
         return baseline_file.add_stored_baseline(requested.files, transforms)
     if baseline_file.get_baseline_path(requested.files) is None:
@@ -298,7 +300,10 @@ def _add_baseline(requested: Build, transforms: Transforms | None) -> Transforms
 
 @contextmanager
 def _pull_newest_charts(build: Build, *, plain_http: bool) -> Iterator[Sequence[Entry]]:
-    """Yield the index entries of the newest charts in the build's registry, pulled to a temporary directory."""
+    """Pull the newest chart versions to a temporary directory, and yield their index entries.
+
+    The result is empty if the build has no registry. Raise `Rejected` if the registry cannot be read.
+    """
     if build.registry is None:
         yield ()
         return
@@ -320,7 +325,7 @@ def _write_chart(
     output: Output,
     fail_on: str,
 ) -> int:
-    """Write the chart, print a summary, and return the exit code."""
+    """Write the chart unless `fail_on` rejects its warnings, print the result, and return the exit code."""
     decision = choose_version(chart, requested.output, requested.version, bump, pulled=pulled)
     findings = attach_fallback_locations(decision.collect_findings(selection), requested.files)
     if fail_on == "warning" and get_exit_code(findings, "warning"):
@@ -350,7 +355,7 @@ def _write_chart(
 
 
 def _format_build_summary(outcome: PublishOutcome, output: Output) -> str:
-    """Format the chart's name, version bump, object count and location for the terminal."""
+    """Format the chart's version bump, object count and location, or a line saying that it is up to date."""
     decision, published = outcome.decision, outcome.published
     name = f"{decision.chart.name} {decision.chart.version}"
     if not published.written:
@@ -367,7 +372,7 @@ def _format_build_summary(outcome: PublishOutcome, output: Output) -> str:
 
 
 def _describe_baseline(kept: KeptBaseline | None, file: str | None) -> str:
-    """Return a paragraph about the objects that keep the baseline's formatting."""
+    """Describe how many objects keep the baseline's formatting, or return "" if there is no baseline."""
     if kept is None:
         return "" if file is None else "\nno objects need the baseline's formatting\n"
     objects = "1 object keeps" if kept.total == 1 else f"{kept.total} objects keep"

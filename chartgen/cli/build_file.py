@@ -50,7 +50,7 @@ def resolve_charts(build_file: BuildFile, choice: ChartSelection, output: Output
 
 
 def load_project_charts(build_file: BuildFile) -> ProjectCharts:
-    """Return all charts of chartgen.yaml, with a warning if its patterns match no files."""
+    """Return all charts of chartgen.yaml, with a warning if its patterns expand to no charts."""
     charts = expand_charts(build_file)
     if charts.builds or has_errors(charts.findings) or not build_file.has_charts:
         return charts
@@ -82,7 +82,10 @@ def is_on_command_line(option: str) -> bool:
 
 
 def select_charts(all_charts: ProjectCharts, names: tuple[str, ...]) -> ProjectCharts:
-    """Return the charts that match the globs of --chart. Raise BadParameter for a glob that matches none."""
+    """Return the charts that match the --chart globs, or all charts if there are no globs.
+
+    Raise BadParameter for a glob that matches no chart, unless chartgen.yaml has errors that may explain why.
+    """
     if not names:
         return all_charts
     for name in names:

@@ -134,7 +134,7 @@ def report_staleness(charts: ProjectCharts, output: Output, fail_on: str) -> int
 def print_stale_charts(
     comparisons: Iterable[StalenessResult], other_findings: Sequence[Finding], output: Output, fail_on: str
 ) -> int:
-    """Print which charts are stale, and return the exit code."""
+    """Print the findings and the stale and rejected charts, and return the exit code."""
     charts = [*comparisons]
     stale = [chart.build.name for chart in charts if chart.stale]
     rejected = [chart.build.name for chart in charts if chart.rejected]
@@ -189,7 +189,7 @@ def serialize_chart(chart: ChartSummary) -> dict[str, Any]:
 
 @contextmanager
 def _show_progress(count: int, label: str, output: Output) -> Iterator[Callable[[], None]]:
-    """Show a progress bar on a terminal, and yield a function that advances it by one step."""
+    """Yield a function that advances a progress bar, which is shown only for several charts on a terminal."""
     if output.quiet or count < 2 or not sys.stderr.isatty():
         yield lambda: None
         return

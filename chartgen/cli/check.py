@@ -129,6 +129,7 @@ def check(
 
 
 def _adapt_to_deployments(findings: list[Finding], subjects: check_paths.CheckSubjects) -> list[Finding]:
+    """If deployments were found, replace hints about building with a hint to pass --chart-version."""
     if not subjects.deployments:
         return findings
     # imported lazily: a plain values file is no deployment
@@ -151,7 +152,7 @@ def _check_deployments(
 
 @contextmanager
 def _write_report_on_failure(output: Output) -> Iterator[None]:
-    """Write the requested report even if the block fails, so that CI never reads a missing or outdated report."""
+    """Write the requested report after a usage or I/O error, so that CI never reads a missing or outdated one."""
     try:
         yield
     except (click.UsageError, OSError) as error:
@@ -161,7 +162,7 @@ def _write_report_on_failure(output: Output) -> Iterator[None]:
 
 
 def _check_inputs(inputs: ValuesArguments, options: Options, output: Output) -> list[Finding]:
-    """Merge the values files and flags in `inputs`, and return their findings."""
+    """Validate the merged values files and flags in `inputs`, and return the findings. An empty pipe is an error."""
     loaded = inputs.load_inputs()
     if not inputs.flags and not loaded.findings and all(map(is_empty_pipe, inputs.files)):
         name, hint = (
@@ -182,7 +183,7 @@ def _check_inputs(inputs: ValuesArguments, options: Options, output: Output) -> 
 def _print_check_summary(
     findings: Sequence[Finding], subjects: check_paths.CheckSubjects, unknown_count: str, output: Output
 ) -> None:
-    """Print how many values were skipped, and either that the values are valid or how to fix the findings."""
+    """Print how many values were skipped, and that the values are valid or, if possible, a `fix` command."""
     if unknown_count:
         suffix = "" if output.verbose else "; use -v to list them"
         output.info(f"skipped {unknown_count} that cannot be resolved from the repository{suffix}")

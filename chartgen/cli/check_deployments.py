@@ -18,15 +18,18 @@ from chartgen.values.user_text import replace_nonprintable
 
 
 class DeploymentsReport(NamedTuple):
-    """The merged findings of deployments, their entries in the JSON report, and a count of their unknown values."""
+    """The result of checking several deployments."""
 
+    # the findings of all deployments, without duplicates
     findings: list[Finding]
+    # one entry per deployment, for the JSON report
     entries: list[dict[str, Any]]
+    # the number of unknown values and sources, such as "2 values and 1 source"; empty if there are none
     unknown_count: str
 
 
 def suggest_chart_version(findings: Sequence[Finding]) -> Iterator[Finding]:
-    """Adapt the hints for the values files that no deployment uses to a repository that deploys the official chart."""
+    """Yield the findings, replacing each hint about building a chart with a hint to pass --chart-version."""
     for finding in findings:
         if finding.spans and is_hint_about_building(finding):
             command = f"chartgen check --chart-version CHART_VERSION {shlex.quote(finding.spans[0].source)}"

@@ -37,7 +37,7 @@ def resolve_check_subjects(
     *,
     skip_others: bool,
 ) -> CheckSubjects:
-    """Sort `paths` into values files and deployments, and check the charts of any `chartgen.yaml` among them.
+    """Split `paths` into values files and deployments, and check the charts of any `chartgen.yaml` among them.
 
     Call this function within `cache_pipes`.
     """

@@ -162,7 +162,7 @@ def _run_check(arguments: Sequence[str], *options: str, fail_on: str) -> int:
 def _run_diff(
     values: str, check_arguments: Sequence[str], diff_arguments: Sequence[str], fetch_base: Callable[[], str]
 ) -> tuple[int, str]:
-    """Run `diff --changed-since`, and return the step's exit code and comment.
+    """Run `diff --changed-since`, and return the CI step's exit code and the text of the review comment.
 
     The comment is "" if there is nothing to compare. The step can fail only if the user passed a file or --fail-on.
     """

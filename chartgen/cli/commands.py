@@ -15,9 +15,11 @@ from chartgen.version import __version__
 
 
 class LazyCommand(NamedTuple):
-    """A command's `module:function`, relative to `chartgen.cli`, and its line in `chartgen --help`."""
+    """A command whose module is imported on first use."""
 
+    # `module:function`, relative to `chartgen.cli`
     location: str
+    # the command's line in `chartgen --help`
     summary: str
 
 

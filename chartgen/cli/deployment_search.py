@@ -75,7 +75,7 @@ def report_unread_files(deployments: Sequence[Deployment]) -> Iterator[Finding]:
 
 
 def add_terraform_plan(search: DeploymentSearch, name: str, content: bytes) -> DeploymentSearch:
-    """Add the deployments in the output of `terraform show -json`."""
+    """Return `search` with the deployments in `terraform show -json` output added, or an error if it is invalid."""
     # imported lazily: it loads the HCL parser
     from chartgen.discovery.terraform.plan import read_plan
 
@@ -92,7 +92,7 @@ def add_terraform_plan(search: DeploymentSearch, name: str, content: bytes) -> D
 
 
 def _open_repositories(paths: Sequence[str]) -> list[Repository]:
-    """Return the git repository or plain directory of each path, omitting plain directories nested in the others."""
+    """Return the git repository of each path or, outside git, its directory. Omit nested non-git directories."""
     directories: dict[Path, Path] = {}
     for path in map(Path, paths):
         directory = path if path.is_dir() else path.parent

@@ -159,7 +159,7 @@ def diff(
 
 @contextmanager
 def _comment_on_errors(output: Output) -> Iterator[None]:
-    """In Markdown format, write a rejection as the pull request comment, so that it replaces an outdated comment."""
+    """With --format markdown, write the findings of `Rejected` as the pull request comment, and re-raise."""
     try:
         yield
     except Rejected as rejected:
@@ -233,7 +233,7 @@ def _load_chart_states(builds: Sequence[Build], selection: Selection) -> tuple[R
 
 
 def _print_first_upgrade_step(stops: Sequence[str], new: ReleaseState, output: Output) -> None:
-    """Print the command for the first step of an upgrade path through several Consul versions."""
+    """Print the `diff` command for the first Consul version on an upgrade path, if chartgen can build it."""
     name = ".".join(stops[0].split(".")[:2])
     if new.kind == "values" and name in consul_versions.load_supported_versions():
         consul_version = new.target.consul
@@ -247,7 +247,7 @@ def _print_first_upgrade_step(stops: Sequence[str], new: ReleaseState, output: O
 def _print_helm_command(
     result: UpgradeDiff, running: ReleaseState, chart: ReleaseState, target: Target, output: Output
 ) -> None:
-    """Print the command that installs or upgrades to a chart, unless the upgrade is harmful."""
+    """Print the Helm command that installs or upgrades to a chart, unless it is harmful or the state has values."""
     # a state such as `chart.tgz,values.yaml` is not a valid Helm argument
     if (running.objects and result.harm_reason) or not charts.is_chart_path(chart.name):
         return

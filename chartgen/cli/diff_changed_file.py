@@ -24,7 +24,7 @@ from chartgen.values.inputs import ValuesArguments
 def read_states_since_revision(
     state: str, since: str, inputs: ValuesArguments, adjustments: TransformFlags, options: Options
 ) -> tuple[ReleaseState, ReleaseState, list[Finding]]:
-    """Return a state at revision `since`, the same state in the working tree, and any gaps in the comparison.
+    """Return the state at revision `since` and in the working tree, and findings on what cannot be compared.
 
     For the old state, every file on the command line is read from the revision, following renames. Raise `Rejected` on
     errors.
@@ -73,7 +73,10 @@ def read_states_since_revision(
 
 
 def _find_other_changed_input(revision: Revision, compared: list[str]) -> str:
-    """Return chartgen.yaml or another input of the compared files' charts if it has changed, and otherwise ""."""
+    """Return the path of a changed file that affects the charts of the `compared` files, or "" if there is none.
+
+    The candidates are chartgen.yaml and the charts' other values files, patches, digests and baselines.
+    """
     if _has_build_file_changed(revision):
         return FILE
     paths = set(map(os.path.normpath, compared))
@@ -132,7 +135,10 @@ def _make_paths_relative(
 
 
 def _find_old_paths(revision: Revision, paths: Iterable[str]) -> dict[str, str | None]:
-    """Map each path to its path at the revision, or to None if git does not track it. Omit new files and pipes."""
+    """Map each path to its path at the revision, or to None if it is ignored by git or outside the repository.
+
+    New files and pipes are omitted.
+    """
     old_paths: dict[str, str | None] = {}
     for path in paths:
         if files.is_pipe(path):

@@ -79,8 +79,8 @@ def _resolve_chart_version(_: click.Context, __: click.Parameter, text: str | No
 _FROM_OPTION = click.option(
     "--from", "since", metavar="CHART_VERSION", callback=_resolve_chart_version,
     help="The deployed version of the official chart, as shown by `helm list`. "
-    "Without it, the values that the deployment's pinned chart needs are kept, or else those that any chart version "
-    "needs.",
+    "By default, values are kept if the deployment's pinned chart version needs them or, without a pin, if any chart "
+    "version does.",
 )  # fmt: skip
 
 
@@ -171,7 +171,7 @@ def migrate(
     pinned = {} if since else {path: version for path in paths if (version := context.find_chart_version(path))}
     for path, version in pinned.items():
         output.info(
-            f"{path}: keeping what chart {version} needs, which its deployment pins; "
+            f"{path}: keeping the values that the deployment's pinned chart version ({version}) needs; "
             f"to convert the values when you upgrade, pass --from {version}"
         )
     if since is None and len(pinned) < len(paths):
@@ -370,7 +370,7 @@ def _is_pin_too_old(finding: Finding) -> bool:
 
 
 def _describe_applied_fix(finding: Finding) -> str:
-    """Describe the edit that resolved a finding."""
+    """Describe the edit that resolved a finding, or return the finding's message if it has no fix."""
     if finding.fix is None:
         return finding.message
     description = fixes.describe_fix(finding.fix, is_done=True)
@@ -381,7 +381,10 @@ def _describe_applied_fix(finding: Finding) -> str:
 def _edit_file(
     file: str, edit: FileEditor, output: Output, *, only_diff: bool, alone: bool
 ) -> tuple[Sequence[Finding], Sequence[Finding]]:
-    """Edit a file and print the diff, or the new text for standard input. Return the fixed and remaining findings."""
+    """Edit a file and print the diff, or the new text for standard input. Return the fixed and remaining findings.
+
+    With `only_diff`, only print the diff. A chart's own values.yaml is skipped.
+    """
     is_stdin = file == "-"
     before = fixes.read_values_text(file)
     if not is_stdin and classify.is_chart_defaults_file(Path(file)):

@@ -102,7 +102,10 @@ def write_edits(before: Snapshot, edits: DeploymentEdits, output: Output, *, onl
 def print_upgrade_steps(
     deployments: Sequence[Deployment], edited: Sequence[str], since: str | None, output: Output
 ) -> None:
-    """List the upgrade steps of each deployment whose values are not all in the `edited` files."""
+    """Print the upgrade steps of each deployment that has values outside the `edited` files.
+
+    If the deployment's chart version is unknown, ask for --from instead.
+    """
     real_paths = {Path(path).resolve() for path in edited}
     for deployment in deployments:
         files = {Path(layer.source.name).resolve() for layer in deployment.layers if layer.source.data}

@@ -21,7 +21,7 @@ class GitHubApiError(Exception):
 
 
 def fetch_base_commit(base: str, head: str) -> str:
-    """Fetch a pull request's base commit, and return its ID for `--changed-since`."""
+    """Fetch the commit that a pull request is compared with, and return its ID for `--changed-since`."""
     parents = git.list_parent_commits("HEAD")
     # GitHub checks out a merge into the base branch, which may be ahead of the event's base commit
     if len(parents) == 2 and git.resolve_commit("HEAD") != head:
@@ -50,7 +50,7 @@ def append_to_summary(text: str) -> None:
 
 
 def publish_comment(number: str, text: str, key: Sequence[str]) -> None:
-    """Post a pull request comment, or update the earlier comment with the same `key`. Raise ApiError on failure."""
+    """Post a pull request comment, or update the earlier one with the same `key`. Raise GitHubApiError on failure."""
     # short enough to reveal nothing about a secret among the arguments
     digest = hashlib.sha256(json.dumps(key).encode()).hexdigest()[:6]
     marker = f"{_MARKER}<!-- {digest} -->\n"
@@ -80,7 +80,7 @@ def _is_own_comment(comment: dict[str, Any]) -> bool:
 
 
 def _call_github_api(*arguments: str) -> str:
-    """Run `gh api` and return its output. Raise ApiError if the request fails or `gh` is not installed."""
+    """Run `gh api` and return its output. Raise GitHubApiError if the request fails or `gh` is not installed."""
     try:
         result = subprocess.run(["gh", "api", *arguments], capture_output=True, encoding="utf-8", check=False)
     except FileNotFoundError:

@@ -113,7 +113,7 @@ def _serialize_image(image: Image) -> dict[str, Any]:
 
 
 def _check_floating_tags(name: str, used_images: Iterable[Image]) -> Sequence[Finding]:
-    """Return a warning for each image with a floating tag, which changes when a new image is pushed."""
+    """Return a warning for each image with a floating tag, such as `latest`, which can move to another image."""
     return [
         Finding(
             "image-without-version",

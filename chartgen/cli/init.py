@@ -31,7 +31,7 @@ from chartgen.values.writing import write_file
     type=click.Path(exists=True),
     help="Convert the deployment of the official chart in this directory or file.",
 )
-@click.option("--deployment", metavar="NAME", help="With --from, the number, name or Helm release of the deployment.")
+@click.option("--deployment", metavar="NAME", help="With --from, select a deployment by number, name or release name.")
 @click.option(
     "--chart-version",
     metavar="VERSION",

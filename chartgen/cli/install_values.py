@@ -57,7 +57,7 @@ def require_install_values(old: ReleaseState, new: ReleaseState) -> None:
 
 
 def check_install_values(old: ReleaseState, new: ReleaseState) -> list[Finding]:
-    """Return a warning if the release's install-time values are unknown, so that their defaults were compared."""
+    """Return a warning if the comparison used the defaults because the release's install-time values are unknown."""
     keys = _list_unknown_keys(old, new)
     if not keys:
         return []

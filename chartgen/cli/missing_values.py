@@ -75,7 +75,10 @@ def _has_many_subdirectories(directory: Path) -> bool:
 
 
 def reject_defaults_as_next_version(inputs: ValuesArguments, output_directory: str, name: str) -> None:
-    """Raise UsageError if no values were given but the previous chart version was built from values."""
+    """Raise UsageError if no values were given, but the previous chart version has non-default values.
+
+    Nothing is raised if there is no values file to suggest.
+    """
     if inputs.files or inputs.flags:
         return
     from chartgen.chart import metadata, published

@@ -166,7 +166,7 @@ STRICT = click.option(
 )  # fmt: skip
 LATE = click.option(
     "--late", multiple=True, metavar="KEY", shell_complete=_complete_key, callback=split_at_commas,
-    help="Make a key, such as server.replicas, an install-time value that Helm can still set. Can be repeated.",
+    help="Allow a key, such as server.replicas, to be set with Helm at install time. Can be repeated.",
 )  # fmt: skip
 KUBE_VERSION = click.option("--kube-version", metavar="VERSION", help="The cluster's Kubernetes version, such as 1.30.")
 FAIL_ON = click.option(

@@ -15,9 +15,10 @@ from chartgen.values.writing import write_file
 
 
 class Output(NamedTuple):
-    """The output options of a command. `file` receives the result; None means standard output."""
+    """The output options of a command."""
 
     format: str = "text"
+    # the file that receives the result; None means standard output
     file: str | None = None
     quiet: bool = False
     verbose: bool = False

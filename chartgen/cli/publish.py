@@ -125,7 +125,7 @@ def _push_charts(
 
 
 def _push_build(build: Build, key: SigningKey | None, plain_http: bool) -> PushResult:
-    """Push the newest version of a chart in chartgen.yaml."""
+    """Push a chart of chartgen.yaml to its registry: the configured version, or the newest one for `auto`."""
     try:
         archive = registry.find_built_archive(build.output, build.name, build.version)
         return registry.push_chart(archive, str(build.registry), plain_http=plain_http, key=key)
@@ -204,5 +204,5 @@ def merge_indexes(output: Output, output_dir: str, directories: Sequence[str]) -
     if added and not output.quiet:
         output.write(format_table(("chart", "version"), added) + "\n")
     count = sum(len(versions) for versions in merged.index.entries.values())
-    output.info(f"added {len(added)} to {output_dir}/{INDEX_FILE} ({count} in total)")
+    output.info(f"chart versions added to {output_dir}/{INDEX_FILE}: {len(added)} ({count} in total)")
     return SUCCESS

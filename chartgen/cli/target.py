@@ -12,7 +12,7 @@ _MAX_NAMES = 3
 
 
 def report_target(target: Target, output: Output) -> None:
-    """Print the inferred fields of the target, and a note if a newer Consul version exists."""
+    """Print the target fields that no flag set, and a note if the user could move to a newer Consul version."""
     # a chart does not depend on its release name and namespace, so their defaults are not used
     parts: list[TargetField] = ["consul"]
     parts += filter(target.is_known, ("release", "namespace"))

@@ -20,10 +20,12 @@ _SUFFIXES = (".yaml", ".yml", ".json")
 
 
 class SearchResult(NamedTuple):
-    """A search result: values files, a note for each ambiguous file that was skipped, and chartgen.yaml files."""
+    """The result of a search for Consul values files."""
 
     files: Sequence[str] = ()
+    # a note for each file that was skipped because it may belong to another chart
     skipped: Sequence[Finding] = ()
+    # the chartgen.yaml files that were found
     build_files: Sequence[Path] = ()
 
 
@@ -100,7 +102,7 @@ def _report_skipped_file(file: Path, reason: str) -> Finding:
 
 
 def _search_directory(directory: Path, output: Output, options: _SearchOptions) -> SearchResult:
-    """Find the Consul values files and chartgen.yaml files under a directory, and print how many were skipped."""
+    """Find the Consul values files and chartgen.yaml files under a directory, and print a summary."""
     owners = _classify_files(directory, options)
     verdicts = {ownership.verdict for ownership in owners.values()}
     if not options.for_writing and "ours" in verdicts and "other" not in verdicts:

@@ -16,10 +16,12 @@ FAIL_ON = ("error", "warning", "never")
 
 
 class BuildFile(NamedTuple):
-    """The settings in `chartgen.yaml`, or the defaults if there is no such file. `source` holds the parsed file."""
+    """The settings in `chartgen.yaml`, or the defaults if there is no such file."""
 
+    # which findings to report
     selection: Selection = Selection()
     fail_on: str = "error"
+    # the parsed file
     source: Source = Source(FILE, {})
 
     @property

@@ -34,19 +34,18 @@ T = TypeVar("T")
 
 
 class Batch(NamedTuple):
-    """A group of builds and the settings that they share.
-
-    `indexes` maps each output directory to its index, or to the error from reading it. `pulled` maps an output
-    directory and chart name to the newest charts in the registry, or to the error from pulling them. `stagings` maps
-    each output directory to its staging directory, and is empty on remote workers.
-    """
+    """A group of builds and the settings that they share."""
 
     builds: tuple[Build, ...]
     selection: Selection = Selection()
+    # the version bump that --bump forces
     step: VersionBump | None = None
     fail_on: str = "error"
+    # by output directory: its index, or the error from reading it
     indexes: Mapping[str, Index | Rejected | OSError] = {}
+    # by output directory and chart name: the newest versions in the registry, or the error from pulling them
     pulled: Mapping[tuple[str, str], PullResult] = {}
+    # by output directory: its staging directory; empty on remote workers
     stagings: Mapping[str, Path] = {}
 
     def get_index(self, output: str) -> Index:
@@ -87,17 +86,17 @@ class Batch(NamedTuple):
 
 
 class BuildResult(NamedTuple):
-    """The outcome of a build: its findings and its chart.
-
-    `summary` describes the chart, and is None if it was rejected. `content` is what remains to be written, and `staged`
-    is where it was staged. `io_error` is the error if a file could not be read or written.
-    """
+    """The outcome of a build: its findings and its chart."""
 
     build: Build
     findings: tuple[Finding, ...] = ()
+    # None if the chart was rejected or only checked
     summary: ChartSummary | None = None
+    # the chart, if it has not been staged yet
     content: ChartContent | None = None
+    # the staged chart, ready to be moved into the output directory
     staged: StagedChart | None = None
+    # the error if a file could not be read or written
     io_error: OSError | None = None
 
 

@@ -27,19 +27,19 @@ T = TypeVar("T")
 
 
 class Build(NamedTuple):
-    """A chart to build, with its values files and its settings from `chartgen.yaml`.
-
-    `inline_values` holds the values under `set`, which override the files. `variables` are the chart's path variables.
-    `span` is its location in `chartgen.yaml`, and `findings` are the errors in its entry. `candidates` hold what flags
-    and the previous chart version specify about the target.
-    """
+    """A chart to build, with its values files and its settings from `chartgen.yaml`."""
 
     name: str
     files: tuple[str, ...] = ()
+    # the values under `set`, which override the files
     inline_values: tuple[Source, ...] = ()
+    # the values of the path variables, such as {cluster}
     variables: VariableBindings = ()
+    # the location of the chart's name in `chartgen.yaml`
     span: Span | None = None
+    # the errors in the chart's entry
     findings: tuple[Finding, ...] = ()
+    # what flags and the previous chart version specify about the target
     candidates: tuple[TargetCandidate, ...] = ()
     consul: str | None = None
     release: str | None = None

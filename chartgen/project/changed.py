@@ -17,17 +17,21 @@ from chartgen.values.tree import is_identical
 
 
 class ChangedChart(NamedTuple):
-    """A chart in the working tree and at a git revision. `old` is None for a new chart, and may have another name."""
+    """A chart's build in the working tree and at a git revision. The names differ if the chart was renamed."""
 
+    # the build in the working tree
     new: Build
+    # the build at the revision; None if the chart was added
     old: Build | None
 
 
 class ProjectChanges(NamedTuple):
-    """The charts that were changed or removed since a revision, and the errors in the revision's build file."""
+    """The changes to the charts of chartgen.yaml since a git revision."""
 
+    # the charts that were added, renamed or modified
     changed: Sequence[ChangedChart]
     removed: Sequence[Build]
+    # the errors in the revision's chartgen.yaml
     old_errors: Sequence[Finding]
 
 

@@ -44,10 +44,11 @@ def expand_charts(build_file: BuildFile, tree: FileSource | None = None) -> Proj
 
 
 class _ValuesLayer(NamedTuple):
-    """A file pattern in a chart's `values` list. `path` is the key path of the pattern in `chartgen.yaml`."""
+    """A file pattern in a chart's `values` list."""
 
     pattern: str
     optional: bool
+    # the key path of the pattern in `chartgen.yaml`
     path: KeyPath
 
 

@@ -10,9 +10,10 @@ class GitError(Exception):
 
 
 class ComparisonBase(NamedTuple):
-    """The commit that `--changed-since` compares with. `is_fallback` is true if the merge base was not found."""
+    """The commit that `--changed-since` compares with."""
 
     commit: str
+    # whether the revision itself is used because its merge base with HEAD was not found
     is_fallback: bool = False
 
 
@@ -71,7 +72,7 @@ def find_merge_base(commit: str) -> str | None:
 
 
 def resolve_comparison_base(revision: str) -> ComparisonBase:
-    """Return the merge base of a revision and HEAD.
+    """Return the merge base of a revision and HEAD, or the revision itself if the clone has no merge base.
 
     As in `git diff`, `REV...` also means the merge base, and `REV..` means the revision itself.
     """

@@ -73,7 +73,10 @@ class PreviousChart(NamedTuple):
         return ""
 
     def _find_changed_keys(self, checked: CheckResult, overrides: Sequence[Source]) -> list[str]:
-        """Return the keys whose values differ from the chart's, except for keys that are set in `overrides`."""
+        """Return the keys whose values differ from the chart's, except for keys that are set in `overrides`.
+
+        If the values differ but the chart's files are missing, the only item is a phrase that says so.
+        """
         values = schema.normalize_values(checked.merged.effective)
         digest = f"sha256:{metadata.hash_inputs(values, recompile.read_build_flags(self.entry))}"
         if digest == (self.entry.get("annotations") or {}).get(metadata.INPUTS):

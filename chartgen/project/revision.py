@@ -21,9 +21,11 @@ _MAX_LINKS = 20
 
 
 class _TreeEntry(NamedTuple):
-    """A file, symlink or submodule in a commit. `object_id` is empty if the content was not fetched."""
+    """A file or symlink in a commit or in one of its submodules."""
 
+    # git's file mode
     mode: str
+    # empty if the content was not fetched
     object_id: str
     repository: str
 

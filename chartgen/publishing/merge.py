@@ -21,7 +21,7 @@ class IndexMergeResult:
 
 
 def merge_directories(directories: Sequence[str], into: str) -> IndexMergeResult:
-    """Copy the charts of several directories into `into`. Identical charts are copied once.
+    """Copy the charts of several directories into the directory `into`. Identical charts are copied once.
 
     Before writing anything, raise `Rejected` with all errors: a directory without an index, an archive that is missing
     or does not match its index, or a chart version whose content differs between two directories.

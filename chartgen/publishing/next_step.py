@@ -12,10 +12,11 @@ _PROPOSED_NAME = "consul"
 
 
 class NextStep(NamedTuple):
-    """The suggested action and its target. `has_install_values` means that the chart has install-time values."""
+    """The command to suggest after a build."""
 
     action: Action
     target: Target = resolve_target()
+    # whether the chart has install-time values
     has_install_values: bool = False
 
     def format_command(self, archive: str | Path, *, comment: bool = True) -> str:

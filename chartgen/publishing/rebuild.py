@@ -21,12 +21,15 @@ _MAX_LINE_LENGTH = 120
 
 
 class Verification(NamedTuple):
-    """The result of verifying a chart: the digest of its inputs, its build flags, and a finding per difference."""
+    """The result of verifying a chart."""
 
     name: str
     version: str
+    # the digest of the chart's values and flags
     inputs: str
+    # one finding per difference from the rebuilt chart or the recorded checksums
     findings: tuple[Finding, ...]
+    # the `build` flags that the chart records
     flags: tuple[str, ...] = ()
 
     @property

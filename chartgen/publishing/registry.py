@@ -48,16 +48,16 @@ class SigningKey(NamedTuple):
 
 
 class PushResult(NamedTuple):
-    """A chart in a registry.
-
-    `manifest` is the digest of its manifest, `digest` the SHA-256 of its archive, and `provenance` the path of its
-    signature file. `written` is true if this push changed the registry.
-    """
+    """The result of pushing a chart to a registry."""
 
     reference: str
+    # the digest of the OCI manifest
     manifest: str
+    # the SHA-256 of the archive
     digest: str
+    # the path of the .prov file; None if the chart is unsigned
     provenance: str | None
+    # whether this push changed the registry
     written: bool
 
 
@@ -160,9 +160,9 @@ def _list_versions(engine: Any, client: Any, reference: str) -> list[str]:
 
 
 def find_built_archive(directory: str, name: str, version: str = AUTO) -> str:
-    """Return the path of a chart's archive in an output directory. Raise `Rejected` if the chart is not listed.
+    """Return the path of a chart's archive in an output directory. Raise `Rejected` if the index has no entry.
 
-    The version `auto` selects the newest one.
+    The version `auto` selects the newest version.
     """
     # ignore charts that other branches left behind
     charts = published.read_branch_index(Path(directory))

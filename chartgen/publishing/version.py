@@ -40,18 +40,20 @@ _MAX_ATTEMPTS = 20
 
 
 class VersionDecision(NamedTuple):
-    """A chart with its chosen version, the previous version, the bump between them, and the reason for the bump.
-
-    `unchanged` is true if the newest published version is the same chart. `published_content` holds that version if
-    only its descriptive files differ. `warnings` concern the previous version and the running Helm release.
-    """
+    """A chart with its chosen version, and how that version was chosen."""
 
     chart: Chart
+    # the previous chart version
     previous: str | None = None
+    # the bump from the previous version
     step: VersionBump | None = None
+    # why the changes need that bump
     reason: str = ""
+    # whether the newest published version is the same chart
     unchanged: bool = False
+    # the newest published version, if it differs only in descriptive files such as README.md
     published_content: ChartContent | None = None
+    # warnings about the previous version and the running Helm release
     warnings: tuple[Finding, ...] = ()
     next_step: NextStep = NextStep("diff")
 
@@ -73,19 +75,19 @@ class PublishOutcome(NamedTuple):
 
 
 class ChartSummary(NamedTuple):
-    """The facts about a built chart that `build` prints.
-
-    `objects` holds the kind, name and file of each object. `reason` explains the version bump.
-    """
+    """The facts about a built chart that `build` prints."""
 
     name: str
     version: str
     previous: str | None
     step: VersionBump | None
     changes: ChangelogEntries
+    # the kind, name and file of each object
     objects: Sequence[Mapping[str, str]]
     published: Published
+    # the baseline objects whose formatting the chart preserves
     kept: KeptBaseline | None = None
+    # the reason for the version bump
     reason: str = ""
     next_step: NextStep = NextStep("diff")
 
@@ -188,7 +190,7 @@ def _choose_next_step(chart: Chart, root: Path, *, is_first: bool) -> tuple[tupl
 def _resolve_requested_version(
     chart: Chart, root: Path, requested: str, step: VersionBump | None, output_index: Index, pulled: Sequence[Entry]
 ) -> VersionDecision:
-    """Return the decision for `requested`, which is `auto` or a chart version, with the chart's changelog."""
+    """Assign the `requested` chart version, or choose one for `auto`, and add the changelog to the chart."""
     if requested == AUTO:
         # a chart that was never pushed may have the version of a different one in the registry
         taken = any(
@@ -302,9 +304,9 @@ def _parse_semver(text: str) -> str:
 
 
 def _find_published_chart(root: Path, entry: Entry) -> Path:
-    """Return the path of a published chart's archive, or of a chart directory with the same digest.
+    """Return the path of a published chart's archive or directory, preferring one that matches the index's digest.
 
-    Raise `Rejected` if neither exists.
+    Raise `Rejected` if there is neither an archive nor a matching directory.
     """
     name, version = str(entry["name"]), str(entry["version"])
     urls = [str(url) for url in entry.get("urls") or ()]

@@ -22,15 +22,14 @@ _MAX_FIELDS, _MAX_CHANGES = 5, 60
 
 
 class VersionChanges(NamedTuple):
-    """The changes since a published chart version.
+    """The changes since a published chart version."""
 
-    `changes` is None if another tool built that chart and Helm's engine cannot render it. The other fields list
-    the warnings, the added and removed install-time values, and any change of the Consul version.
-    """
-
+    # the changed objects; None if another tool built the published chart and Helm's engine cannot render it
     changes: tuple[Change, ...] | None
     warnings: tuple[Finding, ...]
+    # the keys that can now be set at install time
     added_install_values: tuple[str, ...] = ()
+    # the keys that can no longer be set at install time
     removed_install_values: tuple[str, ...] = ()
     consul_change: ConsulChange | None = None
 
@@ -126,7 +125,7 @@ def _describe_change(change: Change) -> str:
 
 
 def _describe_field(change: Change, path: Any, old: Any, new: Any) -> str:
-    """Return `FIELD from OLD to NEW`, or only the field name if a value is long, nested or possibly secret."""
+    """Return `FIELD from OLD to NEW`, or only FIELD if a value is missing, long, nested, secret or a checksum."""
     name = format_path(path)
     scalar_types = (str, int, float, bool)
     is_short = all(

@@ -33,9 +33,9 @@ def list_finding_details(finding: Finding) -> list[tuple[str, str]]:
 
 
 def list_part_hints(finding: Finding) -> list[tuple[str, str]]:
-    """Return a (location, hint) pair for each finding in `finding.parts`.
+    """Return a (location, hint) pair for each sub-finding in `finding.parts`.
 
-    Parts that are always warnings are omitted, and at most `_MAX_PARTS` parts are listed.
+    Sub-findings that are always warnings are omitted, and at most `_MAX_PARTS` are listed.
     """
     serious_parts = [part for part in finding.parts if part.weight != "unwise"]
     rows = [
@@ -63,8 +63,8 @@ def is_file_span(span: Span) -> bool:
 def attach_fallback_locations(findings: Iterable[Finding], files: Sequence[str]) -> list[Finding]:
     """Attach a fallback file location to each finding, because some report formats require one.
 
-    A finding about `--set`, for example, is shown at the first line of the first file. A note is shown at the first
-    error of its chart.
+    A finding about `--set`, for example, is shown at the first line of the first file. A note without a file is shown
+    at the first error of its chart.
     """
     all_findings, located = [*findings], list[Finding]()
     first_line = next((Span(file, 1, 1) for file in files if file != "-"), None)

@@ -32,12 +32,10 @@ class TargetOrigin(Enum):
 
 
 class TargetCandidate(NamedTuple):
-    """The target fields that one input specifies. Unspecified fields are None.
-
-    `location` identifies the input for users, such as a file, an image or a chart version.
-    """
+    """The target fields that one input specifies. Unspecified fields are None."""
 
     origin: TargetOrigin
+    # identifies the input for users, such as a file, an image or a chart version
     location: str = ""
     consul: str | None = None
     release: str | None = None
@@ -47,17 +45,15 @@ class TargetCandidate(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Target:
-    """The Helm release that a chart is compiled, rendered or compared for.
-
-    `sources` has the candidate that supplied each field. A field without a source was passed to the constructor, and
-    counts as specified by the user. `install_values` is None if the release's install-time values are unknown.
-    """
+    """The Helm release that a chart is compiled, rendered or compared for."""
 
     release: str = "consul"
     # as for `helm template`
     namespace: str = "default"
     consul: str = field(default_factory=lambda: consul_versions.get_current_version().name)
+    # None if the release's install-time values are unknown
     install_values: Mapping[str, Any] | None = field(default=None, hash=False)
+    # the candidate that supplied each field; a field without one counts as specified by the user
     sources: Mapping[TargetField, TargetCandidate] = field(default_factory=dict, compare=False)
 
     def get_origin(self, part: TargetField) -> TargetOrigin:

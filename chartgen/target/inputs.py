@@ -21,8 +21,8 @@ _LAST_OFFSET_MINOR, _CONTROL_PLANE_OFFSET = 9, 13
 def inspect_values(values: Mapping[str, Any]) -> TargetCandidate:
     """Return a target candidate with the Consul version of the pinned server and control plane images.
 
-    The candidate has no version if the images disagree, or if the values need a newer version. Client and dataplane
-    images are ignored, because they lag behind during an upgrade.
+    The candidate has no version if the images disagree, their version is unsupported, or the values need a newer
+    version. Client and dataplane images are ignored, because they lag behind during an upgrade.
     """
     server = tree.get_value(values, ("server", "image")) or tree.get_value(values, ("global", "image"))
     pinned = [image for image in (server, tree.get_value(values, ("global", "imageK8S"))) if isinstance(image, str)]

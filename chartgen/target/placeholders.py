@@ -8,12 +8,11 @@ from chartgen.target import Target
 
 
 class Placeholders(NamedTuple):
-    """A formatter that prints RELEASE and NAMESPACE in commands if the real names are unknown.
+    """A formatter that prints RELEASE and NAMESPACE in commands if the real names are unknown."""
 
-    Without a `target`, names are unchanged. `values` determine whether object names start with the release name.
-    """
-
+    # None leaves all names unchanged
     target: Target | None = None
+    # the chart's values, which determine whether object names start with the release name
     values: Mapping[str, Any] = {}
 
     def format_namespace(self, namespace: str) -> str:
