@@ -37,12 +37,17 @@ _FROM_KIND: Any = object()
 
 
 class Span(NamedTuple):
-    """A location in a source. `line` and `column` are 1-based; line 0 is the whole source. `text` is the full line."""
+    """A location in a file, a flag or another source of values."""
 
+    # the name of the source
     source: str
+    # 1-based; 0 stands for the whole source
     line: int
+    # 1-based
     column: int
+    # the column after the last character
     end_column: int = 0
+    # the full text of the line
     text: str = ""
 
     def __str__(self) -> str:
@@ -50,26 +55,28 @@ class Span(NamedTuple):
 
 
 class Fix(NamedTuple):
-    """An edit that resolves a finding: rename the key at `path`, move it, replace its value or remove it.
+    """An edit that resolves a finding."""
 
-    `become` removes the entry and sets other values instead; `to` then holds (path, value) pairs.
-    """
-
+    # `rename`, `move` and `remove` apply to the key, and `replace` to its value; `become` removes the key and sets
+    # other keys instead
     action: Literal["rename", "move", "replace", "remove", "become"]
     path: KeyPath
+    # the new name, path or value, depending on `action`; for `become`, (path, value) pairs
     to: Any = None
 
 
 @dataclass(frozen=True)
 class Finding:
-    """One finding. `code` identifies its kind (see `chartgen explain CODE`), and `path` the value that it is about.
+    """An error, warning or note about the input.
 
     `weight`, `expected` and `hint` default to the code's entry in `KINDS`.
     """
 
+    # identifies the kind of finding; see `chartgen explain CODE`
     code: str
     message: str
     weight: Weight = _FROM_KIND
+    # the key path of the value that the finding is about
     path: KeyPath = ()
     spans: tuple[Span, ...] = ()
     found: str = ""

@@ -60,7 +60,7 @@ def warn_of_disruption(hint: Hint, key: str) -> Hint:
 
 
 def adapt_to_deployment(finding: Finding) -> Finding:
-    """Reword the caveat for values in a deployment, whose files `chartgen diff` does not take."""
+    """Reword the disruption caveat for values in a deployment, whose files `chartgen diff` cannot read."""
     if not isinstance(finding.hint, Hint) or _RUN_DIFF not in finding.hint:
         return finding
     text = finding.hint.replace(_RUN_DIFF, "first run `chartgen diff` on the rendered manifests before and after")

@@ -20,13 +20,12 @@ REMOVED: Final = "\0removed"
 
 
 class Edit(NamedTuple):
-    """An edit that sets the key at `path` to `value`, or removes it if `value` is `REMOVED`.
-
-    If `is_example` is true, the user must choose the value, and the hint's text omits it.
-    """
+    """An edit that sets or removes one key."""
 
     path: KeyPath
+    # the new value, or `REMOVED` to remove the key
     value: Any
+    # whether `value` is only an example: the user must choose the value, and the hint's text omits it
     is_example: bool = False
 
     def __str__(self) -> str:
@@ -42,15 +41,15 @@ class Edit(NamedTuple):
 
 
 class Hint(str):
-    """The text of a hint, with the data that it was generated from.
+    """The text of a hint, with the edits or command that the text describes."""
 
-    Each of the `alternatives` is a tuple of edits to apply together. `command` is a suggested command line. A
-    plain-text hint has neither. The text is `verb` followed by `rest`; a hint with custom wording has no `verb`.
-    """
-
+    # the ways to resolve the finding, each a tuple of edits to apply together; empty for a plain-text hint
     alternatives: tuple[tuple[Edit, ...], ...]
+    # a suggested command line, or ""
     command: str
+    # the first word of generated text, such as `set`; "" for custom wording
     verb: str
+    # the text after `verb`
     rest: str
 
     def __new__(

@@ -31,16 +31,18 @@ _LENIENT_SEVERITIES: dict[str, Severity] = {**_STRICT_SEVERITIES, "harmful": "wa
 
 
 class FindingKind(NamedTuple):
-    """A kind of finding: its code, default weight, subject and a short explanation.
-
-    `expected` and `hint` are the defaults for findings that do not specify their own.
-    """
+    """The properties that all findings with one code share."""
 
     code: str
+    # the default severity class
     weight: Weight = "refused"
+    # the subject of the findings
     about: About = "chart"
+    # a short explanation of the code
     text: str = ""
+    # the default for `Finding.expected`
     expected: str = ""
+    # the default for `Finding.hint`
     hint: str = ""
 
 

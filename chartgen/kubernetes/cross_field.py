@@ -17,18 +17,17 @@ _CONTAINERS = ("containers", "initContainers")
 
 
 class ObjectFinding(NamedTuple):
-    """A validation error in an object, with the field's path and the expected value.
+    """A validation error in a Kubernetes object."""
 
-    Any code but `refused-by-kubernetes` means that the API server drops the field. `is_cross_field` is true if the
-    error involves several fields, so another value may be the wrong one. `is_malformed` is true if a field has the
-    wrong type or a required field is missing, so other checks cannot read the object.
-    """
-
+    # the path of the field in the object
     path: KeyPath
     message: str
     expected: str = ""
+    # with any code but `refused-by-kubernetes`, the API server drops the field
     code: Literal["refused-by-kubernetes", "dropped-by-kubernetes", "no-such-field"] = "refused-by-kubernetes"
+    # whether the error involves several fields, so that the mistake may be in another field
     is_cross_field: bool = False
+    # whether a field has the wrong type or a required field is missing, so that other checks cannot read the object
     is_malformed: bool = False
 
 
@@ -86,7 +85,7 @@ def check_update_strategy(strategy: Node) -> Iterator[ObjectFinding]:
 
 
 def check_daemon_set_strategy(strategy: Node) -> Iterator[ObjectFinding]:
-    """Validate the `maxSurge` and `maxUnavailable` of a DaemonSet's update strategy."""
+    """Validate a DaemonSet's update strategy, in which only one of `maxSurge` and `maxUnavailable` may be nonzero."""
     yield from check_update_strategy(strategy)
     rolling = get_map(strategy, "rollingUpdate")
     if rolling.get("maxSurge") not in (0, "0%", None) and rolling.get("maxUnavailable", 1) not in (0, "0%"):
@@ -227,7 +226,7 @@ def check_security_context(node: Node) -> Iterator[ObjectFinding]:
 
 
 def check_security_profile(node: Node) -> Iterator[ObjectFinding]:
-    """Validate that a seccomp or AppArmor profile sets `localhostProfile` exactly if its type is Localhost."""
+    """Validate that a seccomp or AppArmor profile sets `localhostProfile` if and only if its type is Localhost."""
     kind, name = node.get("type"), node.get("localhostProfile")
     if kind == "Localhost" and not name:
         yield ObjectFinding(("localhostProfile",), "type Localhost requires a profile name", "localhostProfile")
@@ -279,7 +278,7 @@ def check_topology_spread(node: Node) -> Iterator[ObjectFinding]:
 
 
 def check_service(spec: Node) -> Iterator[ObjectFinding]:
-    """Validate the fields of a ServiceSpec that depend on its type."""
+    """Validate a ServiceSpec's ports, and the fields that depend on the Service type."""
     kind, policy, ports = spec.get("type") or "ClusterIP", spec.get("externalTrafficPolicy"), spec.get("ports") or []
     if has_placeholder(kind):
         return

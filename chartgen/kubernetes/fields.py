@@ -44,7 +44,10 @@ def index_built_in_kinds() -> Mapping[str, tuple[str, ...]]:
 
 
 def validate_object(data: Mapping[str, Any], version: Version | None = None) -> Iterator[ObjectFinding]:
-    """Validate the fields of an object. `version` defaults to the oldest maintained Kubernetes version."""
+    """Validate all fields of a built-in object, or only the metadata of any other object.
+
+    `version` defaults to the oldest maintained Kubernetes version.
+    """
     api_version = str(data.get("apiVersion"))
     group, _, number = api_version.rpartition("/")
     # `rbac.v1.Role` for rbac.authorization.k8s.io/v1

@@ -47,7 +47,7 @@ dns_label = _make_format_check(
 # a DNS label that starts with a letter (RFC 1035), such as the name of a Service before Kubernetes 1.36
 service_name = _make_format_check(
     r"[a-z]([-a-z0-9]*[a-z0-9])?",
-    "at most 63 lowercase letters, digits and hyphens, starting with a letter",
+    "at most 63 lowercase letters, digits and hyphens, starting with a letter and not ending with a hyphen",
     MAX_LABEL_LENGTH,
 )
 # DNS labels separated by dots, such as the names of most objects
@@ -67,7 +67,7 @@ env_var_name = _make_format_check("[ -<>-~]+", 'printable ASCII without "="')
 # a key of a ConfigMap or Secret
 config_key = _make_format_check(
     r"(?!\.\.|\.\Z)[-._a-zA-Z0-9]+",
-    'letters, digits, "-", "_" and ".", not starting with ".."',
+    'at most 253 letters, digits, "-", "_" and "."; must not be "." or start with ".."',
     MAX_SUBDOMAIN_LENGTH,
 )
 # the name of a container's port (RFC 6335)
@@ -129,7 +129,7 @@ def check_local_unreserved_path(text: str) -> str | None:
 
 
 def check_ip_address(text: str) -> str | None:
-    """Validate an IPv4 or IPv6 address. Leading zeros, zones and IPv4-mapped IPv6 addresses are rejected."""
+    """Validate an IPv4 or IPv6 address, rejecting leading zeros, zones and IPv4-mapped IPv6 addresses."""
     with suppress(ValueError):
         address = ipaddress.ip_address(text)
         if "%" not in text and not (isinstance(address, ipaddress.IPv6Address) and address.ipv4_mapped):

@@ -35,15 +35,15 @@ _EMBEDDED_PATTERNS = (
 
 
 class ImageOccurrence(NamedTuple):
-    """The position of an image in an object: the path of a string, and offsets within that string.
-
-    `location` is a label for messages, such as `container consul` or `flag -consul-image`.
-    """
+    """An image reference and its position in an object."""
 
     image: str
+    # the path of the string that contains the image
     path: KeyPath
+    # the image is the slice `[start:end]` of that string
     start: int
     end: int
+    # a label for messages, such as `container consul` or `flag -consul-image`
     location: str
 
 

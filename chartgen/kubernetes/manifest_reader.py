@@ -83,7 +83,7 @@ def _make_limit_error(name: str, limit: str) -> Rejected:
 
 
 def _is_likely_manifest(text: str) -> bool:
-    """Return whether a YAML or JSON file has both an `apiVersion` and a `kind` key."""
+    """Return whether the first million characters of YAML or JSON text have both an `apiVersion` and a `kind` key."""
     start = text[:1_000_000]
     # JSON documents can be manifests too
     if start.lstrip()[:1] == "{" or re.search(r"^\{", start, re.MULTILINE):

@@ -43,7 +43,7 @@ def iter_length_limits(data: Mapping[str, Any]) -> Iterator[tuple[str, int]]:
 
 
 def get_name_format(data: Mapping[str, Any], version: tuple[int, int]) -> FormatCheck | None:
-    """Return the format of an object's name in a Kubernetes version; None if nearly any character is allowed."""
+    """Return the format check for an object's name in a Kubernetes version, or None for roles and role bindings."""
     kind = str(data.get("kind"))
     if kind in _FREE_FORM_NAME_KINDS:
         return None

@@ -95,10 +95,12 @@ _LongString: TypeAlias = tuple[str, int, int, int]
 
 
 class _ObjectValidation(NamedTuple):
-    """The result of validating one object. `expected_name_format` is set only if the name is invalid."""
+    """The result of validating one object."""
 
     field_findings: Sequence[ObjectFinding]
+    # the name and label values that may exceed their length limit at install time
     long_strings: Sequence[_LongString]
+    # a description of the required name format, or None if the name is valid
     expected_name_format: str | None
 
 
@@ -147,7 +149,7 @@ def _get_deepest_value(node: Any, path: KeyPath) -> Any:
 def _check_object_names(
     checked: Iterable[tuple[Document, _ObjectValidation]], merged: MergedValues
 ) -> Iterator[Finding]:
-    """Report invalid and overlong names.
+    """Report invalid names, and names and label values that are too long.
 
     Every name in an extra manifest is reported. For rendered objects, only the worst name per value is reported.
     """

@@ -24,10 +24,12 @@ _MISMATCH_CODES = ("control-plane-without-commands", "images-of-other-releases",
 
 
 class _Container(NamedTuple):
-    """A container of a rendered workload. `path` is its location in the object."""
+    """A container of a rendered workload."""
 
     document: Document
+    # the path of the container in the workload
     path: KeyPath
+    # the enclosing PodSpec
     pod: Mapping[str, Any]
     spec: Mapping[str, Any]
 
@@ -79,7 +81,7 @@ def _check_container_image(
 ) -> Iterator[Finding]:
     """Report the commands, flags and agent options that the container uses but its image does not support."""
     missing = _find_missing_features(container.image)
-    used = [name for feature in missing for name in _find_used_flags(feature, container.command_line)]
+    used = [name for feature in missing for name in _list_used_command_or_flags(feature, container.command_line)]
     options = [option for feature in missing for option in feature.get("options", ())]
     configured = _read_agent_options(container, documents) if options else set()
     for option in options:
@@ -119,7 +121,7 @@ def _has_known_features(image: str) -> bool:
     return "@" not in image and not is_unchecked
 
 
-def _find_used_flags(feature: Mapping[str, Any], command_line: str) -> list[str]:
+def _list_used_command_or_flags(feature: Mapping[str, Any], command_line: str) -> list[str]:
     """List the feature's command or flags that appear in a command line, formatted for a message."""
     command = feature.get("command")
     if command and not re.search(rf"consul-k8s-control-plane\s+{command}(?![\w-])", command_line):

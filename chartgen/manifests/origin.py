@@ -37,7 +37,7 @@ def guess_value_path(document: Document, path: KeyPath, field_value: Any, user: 
         )
         if (
             is_name_match
-            or (_is_named_after(candidate_path[-1], field) and value == field_value)
+            or (_is_key_suffix_of_field(candidate_path[-1], field) and value == field_value)
             or _has_field_value(value, field, field_value)
         ):
             component = re.sub(r"[A-Z]", lambda match: "-" + match[0].lower(), str(candidate_path[0]))
@@ -57,7 +57,7 @@ def guess_value_path(document: Document, path: KeyPath, field_value: Any, user: 
     return best[3]
 
 
-def _is_named_after(key: str | int, field: str | int) -> bool:
+def _is_key_suffix_of_field(key: str | int, field: str | int) -> bool:
     """Return whether `field` equals or ends with `key`, ignoring case: `containerPort` matches `port`."""
     return key == field or (isinstance(key, str) and str(field).lower().endswith(key.lower()))
 

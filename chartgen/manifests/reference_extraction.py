@@ -20,24 +20,25 @@ _VARIABLE = r"\$\$|\$\(([A-Z_][A-Z0-9_]*)\)"
 
 
 class ObjectReference(NamedTuple):
-    """A reference to another object. If `is_object` is false, it refers to a port or variable in the same pod."""
+    """A reference by name to an object, a container port or an environment variable."""
 
     kind: str
     name: Any
+    # false for a port or variable in the same pod
     is_object: bool = True
 
 
 class PodSummary(NamedTuple):
-    """A summary of a pod template.
+    """The parts of a pod template that reference checks need."""
 
-    `ports` holds the port names. `undefined_variables` holds the environment variables that are used but not defined.
-    """
-
+    # "" for the release namespace
     namespace: str
     labels: Mapping[str, Any]
     containers: Sequence[Mapping[str, Any]]
+    # the names of the container ports
     ports: frozenset[str]
     references: Sequence[ObjectReference]
+    # the environment variables that are used but not defined
     undefined_variables: Sequence[ObjectReference]
 
 
@@ -140,7 +141,7 @@ def _find_role_references(document: Document) -> Iterator[ObjectReference]:
 
 
 def _find_pod_references(spec: Mapping[str, Any], containers: Sequence[Mapping[str, Any]]) -> Iterator[ObjectReference]:
-    """Yield the ServiceAccount, Secrets, ConfigMaps, PVCs and named probe ports that a PodSpec requires."""
+    """Yield the ServiceAccount, Secrets, ConfigMaps and PVCs that a PodSpec requires, and its undefined probe ports."""
     if account := spec.get("serviceAccountName"):
         yield ObjectReference("ServiceAccount", account)
     yield from _find_volume_references(spec.get("volumes") or ())

@@ -37,11 +37,13 @@ _OPENSHIFT_SCCS = frozenset((
 
 
 class _DanglingReference(NamedTuple):
-    """A reference to a missing object, port or variable. For a pod, `selector` holds the selector's keys."""
+    """A reference to a missing object, port or variable, or a selector that matches no pod."""
 
+    # the object that contains the reference
     document: Document
     kind: str
     name: str
+    # the label keys, if the reference is a pod selector
     selector: Collection[str] = ()
 
     def to_finding(self, chart: "_ChartIndex", sources: Sequence[Source]) -> Finding:
@@ -80,17 +82,17 @@ def _is_external_name(document: Document, name: str) -> bool:
 
 
 class _ChartIndex(NamedTuple):
-    """An index of everything that objects can refer to.
+    """An index of everything that a chart's objects can refer to."""
 
-    `pods` is keyed by (namespace, label key, label value). `services` holds the port numbers and names of each Service.
-    `user_strings` maps each string that the user set to its paths. `patched` holds the locations of the patches that
-    removed an object (by object name) or changed a label (by label key).
-    """
-
+    # the chart's objects, and the Secrets that its jobs and controllers create
     existing: Collection[ObjectReference]
+    # the pod templates by (namespace, label key, label value)
     pods: Mapping[tuple[str, str, str], Sequence[PodSummary]]
+    # the port numbers and port names of each Service
     services: Mapping[str, Collection[str | int]]
+    # the key paths of each non-default string that the user set
     user_strings: Mapping[str, Sequence[KeyPath]]
+    # the locations of the patches that removed an object (by object name) or changed a label (by label key)
     patched: Mapping[str, Span]
 
     def find_dangling(self, document: Document, references: Iterable[ObjectReference]) -> Iterator[_DanglingReference]:
@@ -100,7 +102,7 @@ class _ChartIndex(NamedTuple):
                 yield _DanglingReference(document, reference.kind, str(reference.name or ""))
 
     def _is_external(self, reference: ObjectReference, document: Document) -> bool:
-        """Return whether the cluster provides the referenced object or the user chose its name."""
+        """Return whether the referenced object may exist outside the chart: it is built in, or the user named it."""
         is_openshift_scc = reference.kind == "SecurityContextConstraints" and reference.name in _OPENSHIFT_SCCS
         if is_openshift_scc or reference.name == _CLUSTER_CA or _is_external_name(document, str(reference.name)):
             return True
@@ -196,6 +198,7 @@ def _index_pods_by_label(pods: Iterable[PodSummary]) -> dict[tuple[str, str, str
 
 
 def _collect_service_ports(document: Document) -> set[str | int]:
+    """Return the numbers and names of a Service's ports."""
     ports = document.data["spec"].get("ports") or []
     return {identifier for port in ports for identifier in (port.get("port"), port.get("name"))}
 

@@ -76,13 +76,12 @@ def index_rules() -> dict[str, tuple[Weight, Rule]]:
 
 
 class RuleResults(NamedTuple):
-    """The result of running all rules.
-
-    `reads` maps each rule's code to the paths it read. `invalid_paths` holds the values that caused skipped rules.
-    """
+    """The result of running all rules."""
 
     findings: tuple[Finding, ...]
+    # the key paths that each rule read, by finding code
     reads: Mapping[str, frozenset[KeyPath]]
+    # the paths of the invalid values that caused rules to be skipped
     invalid_paths: frozenset[KeyPath]
 
 

@@ -23,7 +23,10 @@ AgentOption: TypeAlias = tuple[KeyPath, Any]
 
 
 def _parse_extra_config(values: Values, facts: Facts, component: str) -> Mapping[str, Any]:
-    """Parse an enabled component's `extraConfig`; return {} if the JSON is invalid or only Helm can expand it."""
+    """Parse a component's `extraConfig`.
+
+    Return {} if the component is disabled, the value is not a JSON object, or only Helm can render the value.
+    """
     config = values[component]["extraConfig"] if facts.is_enabled(component) else None
     if isinstance(config, str):
         expanded = templated.render_config(facts.raw_values, config)
@@ -72,7 +75,7 @@ _DOGSTATSD_KEY = "global.metrics.datadog.dogstatsd"
 
 
 def _check_repeated_option(values: Values, facts: Facts, option: str, chart_key: str) -> Iterator[RuleFinding]:
-    """Report an option in `server.extraConfig` that the chart already sets from the value at `chart_key`."""
+    """Report `option` if `server.extraConfig` mentions it. The chart sets the option from the value at `chart_key`."""
     config = values["server"]["extraConfig"]
     if option not in (config if isinstance(config, str) else json.dumps(config)):
         return
@@ -100,49 +103,49 @@ def _is_dogstatsd_enabled(values: Values, facts: Facts) -> bool:
 
 @rule("invalid")
 def extra_config_repeats_debug(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The chart already sets `enable_debug`. With two definitions, the result depends on file order."""
+    """`server.extraConfig` must not set `enable_debug`, which the chart sets; file order would decide the result."""
     if facts.server:
         yield from _check_repeated_option(values, facts, "enable_debug", "server.enableAgentDebug")
 
 
 @rule("invalid")
 def extra_config_repeats_hide_hostname(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The chart already sets `disable_hostname`. With two definitions, the result depends on file order."""
+    """`server.extraConfig` must not set `disable_hostname`, which the chart already sets."""
     if facts.server:
         yield from _check_repeated_option(values, facts, "disable_hostname", "global.metrics.disableAgentHostName")
 
 
 @rule("invalid")
 def extra_config_repeats_host_metrics(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The chart already sets `enable_host_metrics`. With two definitions, the result depends on file order."""
+    """`server.extraConfig` must not set `enable_host_metrics`, which the chart already sets."""
     if facts.server:
         yield from _check_repeated_option(values, facts, "enable_host_metrics", "global.metrics.enableHostMetrics")
 
 
 @rule("invalid")
 def extra_config_repeats_prefix_filter(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The chart already sets `prefix_filter`. With two definitions, the result depends on file order."""
+    """`server.extraConfig` must not set `prefix_filter`, which the chart sets; file order would decide the result."""
     if facts.server:
         yield from _check_repeated_option(values, facts, "prefix_filter", "global.metrics.prefixFilter")
 
 
 @rule("invalid")
 def extra_config_repeats_statsd_tags(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The chart already sets `dogstatsd_tags`. With two definitions, the result depends on file order."""
+    """With DogStatsD enabled, `server.extraConfig` must not set `dogstatsd_tags`, which the chart already sets."""
     if facts.server and _is_dogstatsd_enabled(values, facts):
         yield from _check_repeated_option(values, facts, "dogstatsd_tags", f"{_DOGSTATSD_KEY}.dogstatsdTags")
 
 
 @rule("invalid")
 def extra_config_repeats_statsd_address(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The chart already sets `dogstatsd_addr`. With two definitions, the result depends on file order."""
+    """With DogStatsD enabled, `server.extraConfig` must not set `dogstatsd_addr`, which the chart already sets."""
     if facts.server and _is_dogstatsd_enabled(values, facts):
         yield from _check_repeated_option(values, facts, "dogstatsd_addr", f"{_DOGSTATSD_KEY}.dogstatsdAddr")
 
 
 @rule("broken")
 def extra_config_not_json(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """This value is written to a JSON config file. With invalid JSON, the program that reads it will not start."""
+    """A value that becomes a JSON config file must be a JSON object, or the program that reads it will not start."""
     for path in schema.list_embedded_paths("json"):
         config = get_value(values, path)
         # the Vault value is under `global`, but it configures the servers
@@ -184,7 +187,7 @@ def _describe_json_error(error: json.JSONDecodeError) -> str:
 
 @rule("warning")
 def token_in_extra_config(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """`extraConfig` is stored in a ConfigMap, which is usually widely readable. Keep secrets in a Secret."""
+    """`extraConfig` should not contain secrets, because it is stored in a ConfigMap, which is often widely readable."""
     for component in ("server", "client"):
         for secret_path in dict.fromkeys(
             secret.path for secret in find_secrets(_parse_extra_config(values, facts, component))
@@ -198,12 +201,12 @@ def token_in_extra_config(values: Values, facts: Facts) -> Iterator[RuleFinding]
 
 @rule("warning")
 def renamed_agent_option(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Agents still accept the deprecated option and log a warning. A later Consul version will reject it."""
+    """`extraConfig` should not use deprecated agent options, which a later Consul version will reject."""
     for path, value in _iter_extra_config(values, facts, "server", "client"):
         new_name = bundle.load_table("renamed_options").get(_format_option_name(path))
         # extra-config-hides-api and extra-config-without-ca report these
         if value is True and (
-            _format_option_name(path) in _VERIFY_OPTIONS if facts.tls else _is_missing_ca(values, path)
+            _format_option_name(path) in _VERIFY_OPTIONS if facts.tls else _is_verify_option_without_ca(values, path)
         ):
             continue
         if new_name:
@@ -226,7 +229,7 @@ _CHART_PORTS = {"http": 8500, "https": 8501, "grpc": 8502, "grpc_tls": 8502, "dn
 
 @rule("warning")
 def extra_config_moves_port(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Services, probes and other agents keep using the chart's ports when `extraConfig` overrides them."""
+    """`extraConfig` should not change an agent's ports, because Services, probes and other agents will not follow."""
     for path, value in _iter_extra_config(values, facts, "server", "client"):
         port_name = _format_option_name(path).removeprefix("ports.")
         chart_port = _CHART_PORTS.get(port_name) if _format_option_name(path).startswith("ports.") else None
@@ -255,10 +258,10 @@ _LOOPBACK = r"(^|\s)(127\.|\[?::1\]?(\s|$))"
 
 @rule("warning")
 def extra_config_hides_api(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The readiness probe calls each agent on its loopback address, without a client certificate.
+    """The agents' HTTP API must stay reachable for the readiness probe and for other pods.
 
-    An agent that does not respond there never becomes ready, so Services send it no traffic. Other pods connect to the
-    pod IP.
+    The probe uses the loopback address and has no client certificate. An agent that does not respond there never
+    becomes ready, so Services send it no traffic. Other pods connect to the pod IP.
     """
     scheme = "https" if facts.tls else "http"
     for component in ("server", "client"):
@@ -295,7 +298,7 @@ def extra_config_hides_api(values: Values, facts: Facts) -> Iterator[RuleFinding
             )
 
 
-def _is_missing_ca(values: Values, path: KeyPath) -> bool:
+def _is_verify_option_without_ca(values: Values, path: KeyPath) -> bool:
     """Return whether `path` is a certificate verification option in an `extraConfig` that specifies no CA."""
     verifies = re.fullmatch(r"(tls\.(defaults|grpc|https|internal_rpc)\.)?verify_\w+", _format_option_name(path))
     return bool(verifies) and not has_agent_option(values, str(path[0]), "ca_file", "ca_path")
@@ -305,7 +308,7 @@ def _is_missing_ca(values: Values, path: KeyPath) -> bool:
 def extra_config_without_ca(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """An agent that verifies certificates will not start without a CA certificate."""
     for path, value in _iter_extra_config(values, facts, "server", "client") if not facts.tls else ():
-        if value is True and _is_missing_ca(values, path):
+        if value is True and _is_verify_option_without_ca(values, path):
             message = f"the agents will not start: {_format_option_name(path)} requires a CA, but TLS is disabled"
             hint = combine_hints(
                 set_to("global.tls.enabled", True), *suggest_tls_prerequisites(values, facts), remove(path)
@@ -353,7 +356,7 @@ def extra_config_port_taken(values: Values, facts: Facts) -> Iterator[RuleFindin
 
 @rule("warning")
 def extra_config_undoes_chart(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """`extraConfig` is loaded last, so it overrides the options that the chart derives from other values."""
+    """`server.extraConfig` should not contradict the options that the chart sets, because it overrides them."""
     global_values, server = values["global"], values["server"]
     expect = to_int(server["bootstrapExpect"] or server["replicas"])
     for path, value in _iter_extra_config(values, facts, "server"):
@@ -379,7 +382,7 @@ def extra_config_undoes_chart(values: Values, facts: Facts) -> Iterator[RuleFind
 
 @rule("broken")
 def extra_config_bootstrap(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The chart sets `bootstrap_expect`, and servers will not start if `bootstrap` is also set."""
+    """`server.extraConfig` must not enable `bootstrap`, which conflicts with the chart's `bootstrap_expect`."""
     if _parse_extra_config(values, facts, "server").get("bootstrap") is True:
         path = ("server", "extraConfig", "bootstrap")
         message = "the servers will not start: bootstrap conflicts with bootstrap_expect, which the chart sets"
@@ -390,7 +393,7 @@ def extra_config_bootstrap(values: Values, facts: Facts) -> Iterator[RuleFinding
 
 @rule("warning")
 def acl_deny_without_tokens(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """If ACLs are enabled only in `extraConfig`, no tokens are created and the servers deny other components.
+    """With a default ACL policy of `deny`, components need tokens, and enabling ACLs in `extraConfig` creates none.
 
     This setup works if the anonymous token has the required permissions, or if each component has its own token.
     """
@@ -450,7 +453,7 @@ _COMMAND_LINE_OPTIONS = {
 
 @rule("warning")
 def extra_config_option_without_effect(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The chart passes this option on the agent's command line, which overrides config files."""
+    """`extraConfig` should not set options that the chart overrides on the agent's command line."""
     for component, options in _COMMAND_LINE_OPTIONS.items():
         config = _parse_extra_config(values, facts, component)
         for option, chart_key in options.items():
@@ -471,7 +474,7 @@ def _iter_join_addresses(values: Values, facts: Facts, chart_key: str) -> Iterat
 
 @rule("warning")
 def auto_join_finds_nothing(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Agents will find no servers if an auto-join string (`provider=…`) is malformed or has an invalid namespace."""
+    """An auto-join string (`provider=…`) needs valid syntax and a valid namespace, or agents find no servers."""
     for path, text in _iter_join_addresses(values, facts, "client.join"):
         try:
             namespace = auto_join.get_search_namespace(auto_join.parse_auto_join(text))
@@ -489,9 +492,10 @@ def auto_join_finds_nothing(values: Values, facts: Facts) -> Iterator[RuleFindin
 
 @rule("warning")
 def wan_auto_join_with_moved_lan_port(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """With `provider=k8s`, LAN and WAN joins read their port from the same pod annotation, so it cannot serve both.
+    """With a custom LAN gossip port, LAN and WAN joins cannot both use `provider=k8s`.
 
-    The chart omits the annotation, which keeps WAN joins on port 8302 and LAN joins on port 8301.
+    Both read their port from the same pod annotation. The chart omits the annotation, which keeps WAN joins on port
+    8302 and LAN joins on port 8301.
     """
     path, annotation = "server.ports.serflan.port", "consul.hashicorp.com/auto-join-port"
     is_moved = to_int(get_value(values, path)) != _CHART_PORTS["serf_lan"] and annotation not in str(
@@ -509,10 +513,10 @@ def wan_auto_join_with_moved_lan_port(values: Values, facts: Facts) -> Iterator[
 
 @rule("warning")
 def secondary_without_federation(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """If `primary_datacenter` names another datacenter, the ACL job treats this datacenter as a secondary.
+    """A secondary datacenter with managed ACLs requires `global.federation`.
 
-    The injector and mesh gateways then need an auth method in the primary, which they use only with
-    `global.federation`.
+    If `primary_datacenter` names another datacenter, the ACL job treats this datacenter as a secondary. The injector
+    and mesh gateways then need an auth method in the primary, which they use only with `global.federation`.
     """
     if not facts.acls or facts.federation_secondary or not (facts.connect_inject or facts.mesh_gateway):
         return
@@ -534,7 +538,7 @@ def secondary_without_federation(values: Values, facts: Facts) -> Iterator[RuleF
 
 @rule("warning")
 def auto_join_without_namespace(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """With `provider=k8s`, agents search a single namespace for servers: `default`, unless `namespace=` is given."""
+    """An auto-join string with `provider=k8s` should specify `namespace=`, or agents search only `default`."""
     for path, text in _iter_join_addresses(values, facts, "client.join"):
         with suppress(auto_join.AutoJoinSyntaxError):
             entries = auto_join.parse_auto_join(text)

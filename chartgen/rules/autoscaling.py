@@ -53,7 +53,7 @@ def autoscaling_min_above_max(values: Values, facts: Facts) -> Iterator[RuleFind
 
 @rule("warning")
 def autoscaling_without_request(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Utilization is a percentage of the pod's resource request. Without a request, the gateway never scales."""
+    """Scaling on utilization requires a resource request, because utilization is a percentage of the request."""
     for gateway, paths in _iter_autoscaled_gateways(values, facts):
         resources = gateway["resources"]
         if isinstance(resources, str):

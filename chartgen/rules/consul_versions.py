@@ -62,10 +62,10 @@ def multiport_conversion_while_enabled(values: Values, facts: Facts) -> Iterator
 
 @rule("warning")
 def shared_servers_with_one_name(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Components log in to external servers through an auth method named after the Helm release.
+    """Clusters that share external servers and an admin partition need different Helm release names.
 
-    If several clusters share the servers, the admin partition and the release name, each installation overwrites the
-    others' auth method.
+    Components log in through an auth method named after the release, so installations with the same name overwrite each
+    other's auth method.
     """
     if (
         facts.external_servers
@@ -82,7 +82,7 @@ def shared_servers_with_one_name(values: Values, facts: Facts) -> Iterator[RuleF
 
 @rule("invalid")
 def auth_method_named_twice(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The ACL job creates the auth method under one name, but mesh workloads will log in with the other."""
+    """Only one value may name the auth method. Otherwise, the ACL job uses one name and mesh workloads the other."""
     override = "connectInject.overrideAuthMethodName"
     if facts.acls and facts.connect_inject and get_value(values, _AUTH_METHOD) and get_value(values, override):
         message = f"{_AUTH_METHOD} and {override} both set the auth method for mesh workloads"

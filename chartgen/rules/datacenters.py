@@ -64,7 +64,7 @@ def federation_secret_without_federation(values: Values, facts: Facts) -> Iterat
 
 @rule("invalid")
 def federation_secret_without_replication_token(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """With ACLs enabled, secondary datacenters read the replication token from the federation secret."""
+    """With ACLs enabled, the federation secret must include the replication token, which secondary datacenters need."""
     is_created = values["global"]["federation"]["createFederationSecret"]
     if is_created and facts.acls and not values["global"]["acls"]["createReplicationToken"]:
         message = "ACLs are enabled, but the federation secret will have no replication token"
@@ -135,7 +135,7 @@ def secondary_without_replication_token(values: Values, facts: Facts) -> Iterato
 
 @rule("broken")
 def secondary_without_auth_method_host(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The primary's servers verify logins from this datacenter with its Kubernetes API server, so they need its URL."""
+    """A secondary datacenter with ACLs must set `k8sAuthMethodHost`, the URL at which the primary verifies logins."""
     if (
         facts.federation_secondary
         and facts.acls
@@ -154,7 +154,7 @@ def secondary_without_auth_method_host(values: Values, facts: Facts) -> Iterator
 
 @rule("warning")
 def auth_method_host_inside_cluster(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Servers outside this cluster cannot resolve its Service names, so they cannot verify logins at that URL."""
+    """`k8sAuthMethodHost` must not be a Service name, which servers outside this cluster cannot resolve."""
     # servers that are addressed by a Service name run in this cluster
     is_in_cluster = facts.external_servers and all(
         ".svc" in str(host) for host in values["externalServers"]["hosts"] or ()
@@ -183,7 +183,7 @@ _LOCAL_ADDRESS = r"(\w+://)?(localhost|127\.\d+\.\d+\.\d+|0\.0\.0\.0|\[?::1?\]?)
 
 @rule("warning")
 def local_address_for_others(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """A loopback address such as `localhost` refers to the pod or machine that uses it, not to the intended target.
+    """The address of another host must not be a loopback address such as `localhost`, which refers to the caller.
 
     The servers' own addresses are exempt if `server.extraContainers` adds a sidecar, which can listen on loopback.
     """
@@ -221,10 +221,10 @@ def local_address_for_others(values: Values, facts: Facts) -> Iterator[RuleFindi
 
 @rule("broken")
 def secondary_without_primary_gateways(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """A secondary datacenter reaches the primary through the primary's mesh gateways.
+    """A secondary datacenter needs the addresses of the primary's mesh gateways.
 
-    Their addresses can also come from the federation secret, loaded with server.extraVolumes, or from
-    `primary_gateways` in server.extraConfig.
+    The addresses can come from `global.federation.primaryGateways`, from the federation secret loaded with
+    `server.extraVolumes`, or from `primary_gateways` in `server.extraConfig`.
     """
     if facts.federation_secondary and facts.server and not values["global"]["federation"]["primaryGateways"]:
         has_address = has_agent_option(values, "server", "primary_gateways", "retry_join_wan")
@@ -256,7 +256,7 @@ def partitions_without_namespaces(values: Values, facts: Facts) -> Iterator[Rule
 
 @rule("invalid")
 def named_partition_in_server_cluster(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Servers are always in the default partition, so client agents in the same release are too."""
+    """Client agents in the same release as the servers must be in the default partition, as the servers always are."""
     if facts.client and facts.partitions and facts.server and values["global"]["adminPartitions"]["name"] != "default":
         message = "client agents cannot be in a different partition than the servers of the same release"
         yield RuleFinding(message, ("global.adminPartitions.name", "server.enabled"), _DEFAULT_PARTITION_HINT)
@@ -264,7 +264,7 @@ def named_partition_in_server_cluster(values: Values, facts: Facts) -> Iterator[
 
 @rule("broken")
 def named_partition_beside_servers(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The job that creates an admin partition runs only with external servers.
+    """A release with its own servers must use the default admin partition, because it does not create any other.
 
     The mesh can use a partition that you create manually first, so this is only a warning, except for reserved names.
     """
@@ -283,7 +283,7 @@ def named_partition_beside_servers(values: Values, facts: Facts) -> Iterator[Rul
 
 @rule("invalid")
 def reserved_partition_name(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Consul reserves the partition names `system`, `universal`, `operator` and `root`."""
+    """An admin partition cannot use the reserved names `system`, `universal`, `operator` and `root`."""
     name = values["global"]["adminPartitions"]["name"]
     if facts.non_default_partition and name in _RESERVED_NAMES:
         hint = set_to_user_choice("global.adminPartitions.name", "team-a").with_suffix(" to a different name")

@@ -23,13 +23,17 @@ def iter_gateways(values: Values, section: str) -> Iterator[tuple[KeyPath, Value
 
 
 class IngressService(NamedTuple):
-    """The effective Service of an ingress gateway, including a type and ports inherited from the defaults."""
+    """The effective Service of an ingress gateway."""
 
+    # the key path of the gateway
     gateway: KeyPath
+    # the name of the gateway
     name: Any
     type: str
+    # where `type` is set: in the gateway or in `ingressGateways.defaults`
     type_path: KeyPath
     ports: list[Any]
+    # where `ports` is set: in the gateway or in `ingressGateways.defaults`
     ports_path: KeyPath
 
 

@@ -35,16 +35,21 @@ def suggest_images(values: Values, keys: Sequence[str]) -> Hint:
     stay = f"pass --consul {running} to stay on Consul {running}"
     if running in consul_versions.load_supported_versions():
         return Hint(
-            stay if servers > parse_minor_version(chart) else f"{stay}. {_describe_upgrade(values, servers, chart)}"
+            stay
+            if servers > parse_minor_version(chart)
+            else f"{stay}. {_describe_next_upgrade_step(values, servers, chart)}"
         )
     if servers > parse_minor_version(consul_versions.get_newest_version().name):
         new_installation = _describe_new_installation(values)
         return Hint(f"chartgen has no chart for Consul {running} yet, and a downgrade is not safe. {new_installation}")
-    return Hint(f"chartgen has no chart for Consul {running}. {_describe_upgrade(values, servers, chart)}")
+    return Hint(f"chartgen has no chart for Consul {running}. {_describe_next_upgrade_step(values, servers, chart)}")
 
 
 def suggest_vulnerability_fix(values: Values, key: str, cves: Collection[str]) -> Hint:
-    """Suggest a patch release that fixes an image's vulnerabilities, or else an upgrade."""
+    """Suggest a patch release or an upgrade that fixes the `cves` in the image at `key`.
+
+    If the image belongs to a different Consul version than the servers, suggest matching images instead.
+    """
     image, servers = str(get_value(values, key)), _find_server_version(values)
     newest = consul_versions.get_newest_version().name
     if image_versions.infer_consul_version(image) != servers:
@@ -61,7 +66,7 @@ def suggest_vulnerability_fix(values: Values, key: str, cves: Collection[str]) -
     enterprise = image_versions.find_enterprise_fix(image, remaining)
     fixes += f", and so does Consul Enterprise {enterprise}" if enterprise else ""
     stay = f"To stay on {format_minor_version(servers)} and silence this warning, pass --ignore known-hole"
-    return Hint(f"{fixes}. {_describe_upgrade(values, servers, newest)}. {stay}")
+    return Hint(f"{fixes}. {_describe_next_upgrade_step(values, servers, newest)}. {stay}")
 
 
 def _find_server_image_key(values: Values) -> str:
@@ -69,7 +74,7 @@ def _find_server_image_key(values: Values) -> str:
 
 
 def _find_server_version(values: Values) -> MinorVersion:
-    """Return the Consul version of the server image, or the chart's Consul version if the image has none."""
+    """Return the Consul version of the server image, or the chart's Consul version if the tag does not show one."""
     pinned = image_versions.infer_consul_version(str(get_value(values, _find_server_image_key(values))))
     return (
         pinned
@@ -95,7 +100,7 @@ def _list_mismatched_image_keys(values: Values, version: str) -> list[str]:
     ]
 
 
-def _describe_upgrade(values: Values, servers: MinorVersion, target: str) -> str:
+def _describe_next_upgrade_step(values: Values, servers: MinorVersion, target: str) -> str:
     """Describe the first step from the servers' Consul version toward `target`."""
     oldest = next(iter(consul_versions.load_supported_versions()))
     # an upgrade may skip one minor version; the even ones include every stop that HashiCorp requires
@@ -127,6 +132,7 @@ def _describe_new_installation(values: Values) -> str:
 
 
 def _suggest_matching_images(values: Values, keys: Sequence[str], version: str) -> Hint:
+    """Return a hint to set the images at `keys` to the recommended images for Consul `version`."""
     return _make_image_hint({key: image_versions.recommend_image(str(get_value(values, key)), version) for key in keys})
 
 

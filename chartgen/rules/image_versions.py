@@ -173,7 +173,7 @@ def recommend_image(image: str, release: str) -> str:
 
 
 def replace_image_version(image: str, version: str) -> str:
-    """Return `image` with its version replaced, keeping its variant and following any repository rename.
+    """Return `image` with its version replaced, keeping a suffix such as `-ent` and following any repository rename.
 
     If no such image is known to exist, as with the tags of other publishers, describe the version in words.
     """

@@ -22,7 +22,7 @@ _ENTERPRISE_REPOSITORY = "hashicorp/consul-enterprise"
 
 @rule("warning")
 def image_without_version(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """A mutable tag can point to a new image at any time, so pods may run different versions and rollbacks fail."""
+    """Images should be pinned to an exact version or digest. With a mutable tag, pods may run different versions."""
     images: list[tuple[str | KeyPath, Any]] = [(path, get_value(values, path)) for path in IMAGE_KEYS]
     for path, image in (*images, *_iter_extra_container_images(values)):
         is_default = isinstance(path, str) and image == get_value(schema.load_defaults(), path)
@@ -84,7 +84,7 @@ def _is_legacy_control_plane(image: str) -> bool:
 
 @rule("broken")
 def control_plane_without_commands(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The chart's pods run `consul-k8s-control-plane`, which images before 0.33 (named `consul-k8s`) do not contain.
+    """The control plane image must contain `consul-k8s-control-plane`. Images before 0.33 (`consul-k8s`) do not.
 
     A newer tag with the old name in your own registry is only a warning, because a mirror can have any name.
     """
@@ -104,7 +104,7 @@ def control_plane_without_commands(values: Values, facts: Facts) -> Iterator[Rul
 
 @rule("warning")
 def images_of_other_releases(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Each chart is built for and tested with one minor version of Consul, its control plane and Consul Dataplane."""
+    """The Consul, control plane and dataplane images should match the Consul minor version that the chart targets."""
     # control-plane-without-commands reports the oldest images
     images = {
         path: image for path, image in _find_mismatched_images(values).items() if not _is_legacy_control_plane(image)
@@ -130,7 +130,7 @@ def images_of_other_releases(values: Values, facts: Facts) -> Iterator[RuleFindi
 
 @rule("warning")
 def known_hole(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The image has known vulnerabilities (CVEs) that apply to these values and are fixed in a newer version.
+    """Images should have no known vulnerabilities (CVEs) that apply to these values and are fixed in a newer version.
 
     The message names the most severe CVE. The hint names the patch release with the fixes, or the next upgrade step.
     """
@@ -180,7 +180,7 @@ def _find_eol_version(values: Values, agents: Sequence[str]) -> str:
 
 @rule("warning")
 def injector_of_newer_release(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """An injector that is newer than the chart needs CRDs and RBAC permissions that the chart lacks, and will exit."""
+    """The injector must not be newer than the chart, or it will exit for lack of CRDs and RBAC permissions."""
     path = "connectInject.image" if values["connectInject"]["image"] else "global.imageK8S"
     image = str(get_value(values, path))
     is_control_plane = image_versions.find_image_kind_name(image) == "control_plane"
@@ -205,7 +205,7 @@ def _is_enterprise_server(values: Values) -> bool | None:
 
 @rule("warning")
 def enterprise_setting_with_community_image(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """These features require Consul Enterprise. With Community Edition, components that use them fail or hang."""
+    """Enterprise features, such as namespaces and admin partitions, require a Consul Enterprise server image."""
     if not facts.server or _is_enterprise_server(values) is not False:
         return
     image_path = "server.image" if values["server"]["image"] else "global.image"

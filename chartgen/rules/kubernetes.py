@@ -74,7 +74,7 @@ def _iter_used_resources(values: Values, facts: Facts) -> Iterator[tuple[KeyPath
 
 @rule("broken")
 def requests_above_limits(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Kubernetes rejects a container whose request exceeds its limit. An unset limit has the chart's default."""
+    """A resource request must not exceed its limit. If you omit the limit, the chart's default limit applies."""
     for path, resources in _iter_used_resources(values, facts):
         requests, limits = resources.get("requests") or {}, resources.get("limits") or {}
         for name in requests if isinstance(limits, Mapping) and isinstance(requests, Mapping) else ():
@@ -100,7 +100,7 @@ def _guess_memory_quantity(memory: Any) -> str:
 
 @rule("broken")
 def memory_without_unit(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """A memory quantity without a unit is in bytes, and `m` means millibytes. No container starts with so little."""
+    """A memory request or limit must be at least 1 MiB. A quantity without a unit is in bytes; `m` means millibytes."""
     for path, resources in _iter_used_resources(values, facts):
         for kind in ("requests", "limits"):
             memory = as_map(resources.get(kind)).get("memory")
@@ -126,7 +126,10 @@ def server_storage_unset(values: Values, facts: Facts) -> Iterator[RuleFinding]:
 
 @rule("broken")
 def container_security_in_pod(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The ACL and TLS jobs also use this security context for their pod, where container-only fields are invalid."""
+    """The security contexts of the ACL and TLS jobs must not have container-only fields.
+
+    The chart also sets these security contexts on the jobs' pods, where such fields are invalid.
+    """
     for name, is_enabled in (("aclInit", facts.acl_init), ("tlsInit", facts.tls_init)):
         context = values["server"]["containerSecurityContext"][name]
         for field in _CONTAINER_ONLY_FIELDS if is_enabled and isinstance(context, Mapping) else ():
@@ -142,7 +145,10 @@ def container_security_in_pod(values: Values, facts: Facts) -> Iterator[RuleFind
 
 @rule("warning")
 def server_storage_too_small(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """A single Raft log segment takes 64 MiB. A quantity without a unit is in bytes."""
+    """A server volume must hold at least one Raft log segment (64 MiB).
+
+    A quantity without a unit is in bytes, so `10` is not `10Gi`.
+    """
     size = parse_quantity(values["server"]["storage"])
     if facts.server and size and size < 64 * _MIB:
         hint = set_to("server.storage", "10Gi").with_text("use 10Gi or more")
@@ -238,7 +244,7 @@ _SELECTOR_LABELS = ("app", "component", "release", "chart")
 
 @rule("broken")
 def label_of_the_chart(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Services and controllers select their pods by these labels. If one is overridden, they match no pods."""
+    """`extraLabels` must not set `app`, `component`, `release` or `chart`, which the chart's selectors rely on."""
     for section in (section for section, default in schema.load_defaults().items() if "extraLabels" in default):
         labels = values[section]["extraLabels"] if section == "global" or facts.is_enabled(section) else None
         for key in _SELECTOR_LABELS:
@@ -284,7 +290,7 @@ def injector_budget_given_twice(values: Values, facts: Facts) -> Iterator[RuleFi
 
 @rule("warning")
 def host_network_without_cluster_dns(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """By default, a pod with `hostNetwork` uses the node's DNS resolver, which cannot resolve Service names."""
+    """Pods with `hostNetwork` need `dnsPolicy: ClusterFirstWithHostNet` to resolve the server Service."""
     for section, is_enabled in (("client", facts.client), ("meshGateway", facts.mesh_gateway)):
         component = values[section]
         # agents with addresses in client.join do not need the servers' Service
@@ -342,7 +348,7 @@ def exposed_servers_on_one_node(values: Values, facts: Facts) -> Iterator[RuleFi
 
 @rule("warning")
 def pod_security_policies_gone(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """PodSecurityPolicy was removed in Kubernetes 1.25, and later versions reject these objects."""
+    """`global.enablePodSecurityPolicies` requires Kubernetes 1.24 or earlier; 1.25 removed PodSecurityPolicy."""
     if facts.pod_security_policies:
         message = "PodSecurityPolicy was removed in Kubernetes 1.25"
         hint = remove("global.enablePodSecurityPolicies").with_text(
@@ -357,7 +363,7 @@ _UNQUOTED_CHART_NAME = r':[ \t]+\{\{-?\s*(?:template|include)\s+"consul\.name"'
 
 @rule("broken")
 def name_read_as_number(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The default `server.affinity` contains the chart name without quotes.
+    """`nameOverride` must parse as a YAML string, because the default `server.affinity` contains it without quotes.
 
     If YAML parses the name as a number, a boolean or null, Kubernetes rejects the server StatefulSet.
     """

@@ -91,7 +91,7 @@ def gateways_with_dash_injector(values: Values, facts: Facts) -> Iterator[RuleFi
 def component_with_dash_injector(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The CNI plugin and the telemetry collector require the injector.
 
-    It is disabled here, because `connectInject.enabled: "-"` inherits `global.enabled`, which is false.
+    With `connectInject.enabled: "-"`, the injector is disabled if `global.enabled` is false.
     """
     for path in ("connectInject.cni.enabled", "telemetryCollector.enabled"):
         if get_value(values, path) and values["connectInject"]["enabled"] == "-" and not facts.connect_inject:
@@ -106,7 +106,7 @@ def component_with_dash_injector(values: Values, facts: Facts) -> Iterator[RuleF
 
 @rule("invalid")
 def mesh_gateway_renamed_with_acls(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The ACL job creates a token only for the mesh gateway's default service name, `mesh-gateway`."""
+    """With ACLs, the mesh gateway's service name must be `mesh-gateway`, the only name that gets a token."""
     path, name = "meshGateway.consulServiceName", values["meshGateway"]["consulServiceName"]
     if facts.mesh_gateway and facts.acls and name not in ("", "mesh-gateway", None):
         message = "with ACLs enabled, the mesh gateway must use its default service name"
@@ -155,7 +155,7 @@ def mesh_wan_service_nodeport_unset(values: Values, facts: Facts) -> Iterator[Ru
 
 @rule("invalid")
 def removed_mesh_global_mode(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The mesh gateway mode is now configured with a ProxyDefaults resource."""
+    """`meshGateway.globalMode` was removed. Set the mesh gateway mode in a ProxyDefaults resource instead."""
     if facts.mesh_gateway and values["meshGateway"].get("globalMode"):
         yield RuleFinding("meshGateway.globalMode was removed", ("meshGateway.globalMode",))
 
@@ -191,7 +191,7 @@ def terminating_names(values: Values, facts: Facts) -> Iterator[RuleFinding]:
 
 @rule("invalid")
 def terminating_name_taken_by_ingress(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """An ingress gateway and a terminating gateway with the same name overwrite each other's objects."""
+    """Ingress and terminating gateways must have different names, or they overwrite each other's objects."""
     ingress_paths = {gateway.get("name"): path for path, gateway in iter_gateways(values, "ingressGateways")}
     for path, gateway in iter_gateways(values, "terminatingGateways") if facts.terminating_gateways else ():
         name, name_path = gateway.get("name"), (*path, "name")
@@ -206,7 +206,7 @@ def terminating_name_taken_by_ingress(values: Values, facts: Facts) -> Iterator[
 
 @rule("broken")
 def gateway_name_collides_with_component(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """A gateway named after a chart component overwrites that component's objects."""
+    """A gateway must not be named after a chart component, or it overwrites that component's objects."""
     for key in ("ingressGateways", "terminatingGateways"):
         for path, gateway in iter_gateways(values, key) if facts.is_enabled(key) else ():
             name, name_path = gateway.get("name"), (*path, "name")
@@ -226,7 +226,7 @@ def _fill_example_port(ports: list[dict[str, Any] | None], position: int, key: s
 
 @rule("invalid")
 def ingress_ports(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """An ingress gateway advertises its first port, so that port must have a number."""
+    """An ingress gateway needs at least one port. The first needs a `port`, or a `nodePort` for a NodePort Service."""
     for service in iter_ingress_services(values) if facts.ingress_gateways else ():
         port_key, ports = "nodePort" if service.type == "NodePort" else "port", service.ports
         ports_path = (*service.gateway, "service", "ports")
@@ -247,7 +247,7 @@ def ingress_ports(values: Values, facts: Facts) -> Iterator[RuleFinding]:
 
 @rule("broken")
 def ingress_later_port_unset(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Kubernetes rejects a Service port without a port number."""
+    """Every port of an ingress gateway needs a port number, or Kubernetes rejects the Service."""
     for service in iter_ingress_services(values) if facts.ingress_gateways else ():
         for position, port in enumerate(service.ports):
             if position and not (port or {}).get("port"):
@@ -315,7 +315,7 @@ def datadog_without_agent_metrics(values: Values, facts: Facts) -> Iterator[Rule
 
 @rule("invalid")
 def datadog_two_collection_methods(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """With both DogStatsD and OpenMetrics enabled, Datadog counts each metric twice."""
+    """Only one of DogStatsD and OpenMetrics may be enabled, or Datadog counts each metric twice."""
     datadog = values["global"]["metrics"]["datadog"]
     if facts.server and datadog["dogstatsd"]["enabled"] and datadog["openMetricsPrometheus"]["enabled"]:
         dogstatsd_path, openmetrics_path = (
@@ -339,7 +339,7 @@ def datadog_otlp_without_collector(values: Values, facts: Facts) -> Iterator[Rul
 
 @rule("invalid")
 def datadog_otlp_unknown_protocol(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The telemetry collector supports OTLP over `http` and `grpc`."""
+    """The OTLP protocol must be `http` or `grpc`."""
     protocol = values["global"]["metrics"]["datadog"]["otlp"]["protocol"]
     if facts.server and str(protocol).lower() not in ("http", "grpc"):
         message = f"unknown OTLP protocol {protocol}"
@@ -359,7 +359,7 @@ def datadog_image_without_tag(values: Values, facts: Facts) -> Iterator[RuleFind
 
 @rule("broken")
 def injector_replicas_none(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """With no injector replicas, Kubernetes rejects new mesh pods and the injector's disruption budget is negative.
+    """The injector needs at least one replica, or Kubernetes rejects new mesh pods and the disruption budget.
 
     If the disruption budget is disabled, this is only a warning, because the injector may be scaled down on purpose.
     """
@@ -372,7 +372,7 @@ def injector_replicas_none(values: Values, facts: Facts) -> Iterator[RuleFinding
 
 @rule("warning")
 def injector_budget_blocks(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """With two replicas, the injector's default PodDisruptionBudget allows no evictions, which blocks node drains."""
+    """The injector's PodDisruptionBudget must allow node drains. With two replicas, the default allows no evictions."""
     inject = values["connectInject"]
     budget = inject["disruptionBudget"]
     replicas = to_int(inject["replicas"])
@@ -385,7 +385,7 @@ def injector_budget_blocks(values: Values, facts: Facts) -> Iterator[RuleFinding
 
 @rule("broken")
 def ui_ingress_with_moved_port(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The UI Ingress always routes to ports 80 and 443 of the UI Service."""
+    """With the UI Ingress enabled, the UI Service must use ports 80 and 443, to which the Ingress always routes."""
     port, schemes = values["ui"]["service"]["port"], (("http", 80, facts.plain_http), ("https", 443, facts.tls))
     custom_scheme = next(
         (name for name, default_port, is_enabled in schemes if is_enabled and to_int(port[name]) != default_port),
@@ -400,7 +400,7 @@ def ui_ingress_with_moved_port(values: Values, facts: Facts) -> Iterator[RuleFin
 
 @rule("broken")
 def ui_ingress_without_hosts(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """An Ingress without hosts has no rules, so Kubernetes rejects it."""
+    """The UI Ingress needs at least one host. Without hosts it has no rules, and Kubernetes rejects it."""
     ui = values["ui"]
     has_ingress = facts.server and facts.ui and ui["service"]["enabled"] and ui["ingress"]["enabled"]
     if has_ingress and not ui["ingress"]["hosts"]:
@@ -415,7 +415,7 @@ def ui_ingress_without_hosts(values: Values, facts: Facts) -> Iterator[RuleFindi
 
 @rule("warning")
 def injection_without_client_grpc(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Sidecars communicate with client agents over gRPC."""
+    """With the injector enabled, client agents should have `client.grpc` enabled, because sidecars use gRPC."""
     if facts.connect_inject and facts.client and not values["client"]["grpc"]:
         message = "the injector is enabled, but gRPC is disabled on the client agents"
         yield RuleFinding(message, ("connectInject.enabled", "client.grpc"), set_to("client.grpc", True))
@@ -437,7 +437,7 @@ def mesh_gateway_address_of_node_unreachable(values: Values, facts: Facts) -> It
 
 @rule("warning")
 def mesh_gateway_advertises_closed_port(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """With the source NodeIP or NodeName, other clusters dial the node at `wanAddress.port`, which is 443 by default.
+    """With the source NodeIP or NodeName, `wanAddress.port` (default: 443) must be a port that the node exposes.
 
     This is only a warning, because NAT or a load balancer on the nodes can forward that port.
     """
@@ -469,7 +469,7 @@ def mesh_gateway_advertises_closed_port(values: Values, facts: Facts) -> Iterato
 
 @rule("warning")
 def mesh_gateway_inside_only(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Other datacenters and peers cannot reach a mesh gateway that advertises a cluster-internal address."""
+    """With federation or peering, the mesh gateway must advertise an address that other clusters can reach."""
     gateway, global_values = values["meshGateway"], values["global"]
     has_remote_clusters = global_values["federation"]["enabled"] or global_values["peering"]["enabled"]
     advertises_service = facts.mesh_gateway and has_remote_clusters and gateway["wanAddress"]["source"] == "Service"
@@ -507,8 +507,9 @@ _OPENSHIFT_CNI_HINT = (
 
 @rule("warning")
 def redirection_on_openshift_without_cni(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """OpenShift forbids the privileged init container that redirects traffic, so transparent proxy needs the CNI
-    plugin.
+    """On OpenShift, transparent proxy requires the CNI plugin.
+
+    OpenShift forbids the privileged init container that otherwise redirects traffic.
     """
     proxy_path = "connectInject.transparentProxy.defaultEnabled"
     if facts.connect_inject and facts.openshift and not facts.cni and get_value(values, proxy_path):
@@ -519,7 +520,7 @@ def redirection_on_openshift_without_cni(values: Values, facts: Facts) -> Iterat
 
 @rule("broken")
 def consul_gateway_api_without_definitions(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The injector runs controllers for Consul's own Gateway API group, and exits if the CRDs are missing.
+    """The controllers for Consul's own Gateway API group require its CRDs, or the injector exits.
 
     Only this chart installs these CRDs. On OpenShift, `global.openshift.crds` controls their installation, but
     `global.crds` also enables the controllers.
@@ -542,7 +543,7 @@ def consul_gateway_api_without_definitions(values: Values, facts: Facts) -> Iter
 
 @rule("warning")
 def tcp_route_without_definition(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The injector watches TCPRoute resources, and exits if the TCPRoute CRD is missing.
+    """If the injector watches TCPRoute resources, the TCPRoute CRD must be installed, or the injector exits.
 
     Most Gateway API installations lack this CRD: before version 1.6 it is only in the experimental channel.
     """
@@ -575,7 +576,7 @@ _SIDECAR_PORTS = {
 
 @rule("broken")
 def sidecar_listeners_on_one_port(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """If two sidecar listeners share a port, Consul Dataplane exits or Envoy rejects its configuration."""
+    """Each sidecar listener needs its own port, or Consul Dataplane exits or Envoy rejects its configuration."""
     inject = values["connectInject"]
     metrics, lifecycle = inject["metrics"], inject["sidecarProxy"]["lifecycle"]
     has_metrics = (

@@ -64,7 +64,10 @@ def pod_monitors_without_ca(values: Values, facts: Facts) -> Iterator[RuleFindin
 
 @rule("warning")
 def client_metrics_behind_tls(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """As in the official chart, client agent annotations point Prometheus to port 8500, which TLS closes."""
+    """With `global.tls.httpsOnly`, Prometheus must scrape client agents on port 8501.
+
+    As in the official chart, the default annotations point to port 8500, which is then closed.
+    """
     if (
         not facts.client
         or not facts.agent_metrics

@@ -47,7 +47,7 @@ def check_values_for_secrets(merged: MergedValues, reported: Collection[KeyPath]
 
 
 def check_patches_for_secrets(patches: Source) -> Iterator[Finding]:
-    """Yield a warning for each secret in a patches file."""
+    """Yield a warning for each plain-text secret in a patches file, except under keys that end in `.crt`."""
     for path in _group_secrets_by_path(patches.data):
         if str(path[-1]).endswith(".crt"):
             continue
@@ -118,5 +118,6 @@ def _make_secret_key_ref(key: str) -> dict[str, Any]:
 
 
 def _suggest_append(user: Mapping[str, Any], path: KeyPath, item: Any) -> Hint:
+    """Return a hint to append `item` to the user's list at `path`."""
     items = tree.get_value(user, path)
     return set_to(path, [*(items if isinstance(items, list) else ()), item])

@@ -24,7 +24,7 @@ class _EnvVariable(NamedTuple):
 
 @rule("warning")
 def proxy_without_exceptions(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """With an HTTP proxy set, in-cluster traffic also goes through the proxy unless `NO_PROXY` excludes it.
+    """With an HTTP proxy set, `NO_PROXY` must cover in-cluster addresses, or that traffic goes through the proxy.
 
     Consul components call the servers and Kubernetes by IP address, so `NO_PROXY` needs the pod and Service CIDRs, not
     only names. With TLS, the readiness probe of servers and client agents calls the local agent with curl.

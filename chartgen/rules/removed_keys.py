@@ -21,13 +21,13 @@ def removed_lowercase_image_key(values: Values, facts: Facts) -> Iterator[RuleFi
 
 @rule("invalid")
 def removed_api_gateway_stanza(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The separate API gateway controller was removed. The injector now manages API gateways."""
+    """The top-level `apiGateway` section was removed. The injector now manages API gateways."""
     return _check_removed_key(values, "apiGateway")
 
 
 @rule("invalid")
 def removed_server_license_key(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """All agents need the license, so it moved to `global.enterpriseLicense`."""
+    """`server.enterpriseLicense` moved to `global.enterpriseLicense`, because all agents need the license."""
     return _check_removed_key(values, "server.enterpriseLicense")
 
 
@@ -40,13 +40,13 @@ def removed_bootstrap_acls_key(values: Values, facts: Facts) -> Iterator[RuleFin
 
 @rule("invalid")
 def removed_fsgroup_switch(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The chart now sets `fsGroup` unless `global.openshift.enabled` is true."""
+    """`server.disableFsGroupSecurityContext` was removed. The chart sets `fsGroup` except on OpenShift."""
     if facts.server:
         yield from _check_removed_key(values, "server.disableFsGroupSecurityContext")
 
 
 @rule("invalid")
 def removed_lifecycle_sidecar(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The lifecycle sidecar was removed. Consul Dataplane replaces it."""
+    """`global.lifecycleSidecarContainer` was removed. Consul Dataplane replaces the lifecycle sidecar."""
     if facts.ingress_gateways:
         yield from _check_removed_key(values, "global.lifecycleSidecarContainer")

@@ -12,18 +12,17 @@ from chartgen.schema.facts import Facts
 
 
 class RuleFinding(NamedTuple):
-    """A problem that a rule found in the values.
-
-    `paths` are shown in order, and `hint` says what to write instead. `offset` is an offset into the string at the
-    first path. An `is_uncertain` finding is only a warning, even in strict mode, because the values may be correct; it
-    stays an error if the official chart rejects them.
-    """
+    """A problem that a rule found in the values."""
 
     message: str
+    # the keys involved, in display order
     paths: tuple[str | KeyPath, ...]
+    # how to resolve the problem
     hint: Hint | str = ""
     expected: str = ""
+    # the position of the problem within the string at the first path
     offset: int | None = None
+    # whether the values may be correct after all; turns the error of a `broken` rule into a warning
     is_uncertain: bool = False
 
 

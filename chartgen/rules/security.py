@@ -111,14 +111,14 @@ def vault_without_client_role(values: Values, facts: Facts) -> Iterator[RuleFind
 
 @rule("invalid")
 def vault_tls_clients_without_ca_role(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Pods that need only the CA certificate read it from Vault with `consulCARole`."""
+    """With Vault, TLS and client agents, `consulCARole` must be set so that pods can read the CA certificate."""
     if facts.client and facts.vault and facts.tls:
         yield from _check_vault_role(values, "consulCARole", "pods that read the CA certificate")
 
 
 @rule("broken")
 def vault_tls_without_ca_role(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The injector, gateways and catalog sync read the CA certificate from Vault with `consulCARole`."""
+    """With Vault and TLS, the injector, gateways and catalog sync need `consulCARole` to read the CA certificate."""
     has_ca_readers = (
         facts.connect_inject
         or facts.sync_catalog
@@ -132,7 +132,7 @@ def vault_tls_without_ca_role(values: Values, facts: Facts) -> Iterator[RuleFind
 
 @rule("warning")
 def vault_ca_half_given(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Agents ignore Vault's CA unless both `secretName` and `secretKey` are set, and then trust only public CAs."""
+    """The Secret reference for Vault's CA needs both `secretName` and `secretKey`, or only public CAs are trusted."""
     ca = values["global"]["secretsBackend"]["vault"]["ca"]
     if facts.vault and (ca["secretName"] or ca["secretKey"]):
         yield from check_secret_reference(values, f"{_VAULT}.ca", "Vault's CA certificate")
@@ -187,7 +187,7 @@ def vault_tls_clients_without_auto_encrypt(values: Values, facts: Facts) -> Iter
 
 @rule("invalid")
 def vault_webhook_certs_partly_given(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The injector reads its webhook certificate from Vault only if the role, certificate path and CA path are set."""
+    """The Vault role, certificate path and CA path for the injector's webhook must be set together or not at all."""
     keys = ("connectInjectRole", "connectInject.tlsCert.secretName", "connectInject.caCert.secretName")
     paths = [f"{_VAULT}.{key}" for key in keys]
     missing = [path for path in paths if not get_value(values, path)]
@@ -221,7 +221,7 @@ def vault_connect_ca_half_given(values: Values, facts: Facts) -> Iterator[RuleFi
 
 @rule("warning")
 def token_half_given(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """An ACL token is silently ignored unless both `secretName` and `secretKey` are set."""
+    """The Secret reference for an ACL token needs both `secretName` and `secretKey`, or it is silently ignored."""
     for section, is_enabled in (
         ("connectInject.aclInjectToken", facts.connect_inject),
         ("connectInject.globalConfigACLToken", facts.connect_inject),
@@ -255,14 +255,14 @@ def gossip_secret_half_given(values: Values, facts: Facts) -> Iterator[RuleFindi
 
 @rule("broken")
 def client_gossip_secret_half_given(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Client agents start without gossip encryption unless both `secretName` and `secretKey` are set."""
+    """The gossip key's Secret reference needs `secretName` and `secretKey`, or client agents do not encrypt gossip."""
     if facts.client and not facts.server:
         yield from check_secret_reference(values, "global.gossipEncryption", "the gossip key")
 
 
 @rule("broken")
 def gossip_generated_under_vault(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """A generated gossip key is stored in a Kubernetes Secret, but with Vault enabled the agents read it from Vault."""
+    """With Vault, the gossip key cannot be generated: it would be stored in a Secret, but agents read it from Vault."""
     if facts.vault and values["global"]["gossipEncryption"]["autoGenerate"]:
         use_vault_key = (
             remove("global.gossipEncryption.autoGenerate")
@@ -278,7 +278,7 @@ def gossip_generated_under_vault(values: Values, facts: Facts) -> Iterator[RuleF
 
 @rule("broken")
 def ca_cert_without_ca_key(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Without the CA key, the TLS job signs the server certificate with a new CA that clients do not trust.
+    """A custom CA certificate requires its key, or the TLS job signs with a new CA that clients do not trust.
 
     The Secret that the job itself creates, `<global.name>-ca-cert`, is allowed: it contains that new CA.
     """
@@ -299,7 +299,7 @@ def ca_cert_without_ca_key(values: Values, facts: Facts) -> Iterator[RuleFinding
 
 @rule("warning")
 def tls_off_with_https_ui(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The UI Service has an HTTPS port only if TLS is enabled."""
+    """`ui.service.nodePort.https` requires TLS, because the UI Service has no HTTPS port without it."""
     port = values["ui"]["service"]["nodePort"]["https"]
     if facts.ui and not facts.tls and values["ui"]["service"]["enabled"] and port:
         yield RuleFinding(
@@ -312,7 +312,7 @@ def tls_off_with_https_ui(values: Values, facts: Facts) -> Iterator[RuleFinding]
 
 @rule("warning")
 def tls_not_verified(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Without verification, connections are encrypted but any certificate is accepted.
+    """`global.tls.verify` should be true. Otherwise, connections are encrypted but any certificate is accepted.
 
     Disable verification only temporarily, while rolling out TLS.
     """
@@ -323,7 +323,7 @@ def tls_not_verified(values: Values, facts: Facts) -> Iterator[RuleFinding]:
 
 @rule("warning")
 def acls_without_tls(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Without TLS, ACL tokens are sent in plain text, and anyone who can read the traffic can reuse them."""
+    """ACLs should be used with TLS. Otherwise, anyone who can read the traffic can reuse the tokens in it."""
     if facts.acls and not facts.tls:
         message = "ACLs are enabled without TLS, so tokens will be sent in plain text"
         hint = combine_hints(set_to("global.tls.enabled", True), *suggest_tls_prerequisites(values, facts))

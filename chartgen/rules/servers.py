@@ -36,7 +36,7 @@ def both_own_and_external_servers(values: Values, facts: Facts) -> Iterator[Rule
 
 @rule("invalid")
 def bootstrap_expect_below_replicas(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Servers that elect a leader before all have joined can form two separate clusters (split brain)."""
+    """`bootstrapExpect` must not be less than `replicas`, or the servers can form separate clusters (split brain)."""
     expect, replicas = values["server"]["bootstrapExpect"], values["server"]["replicas"]
     if facts.server and expect and to_int(expect) < to_int(replicas):
         message = f"{expect} servers will elect a leader without waiting for all {replicas}"
@@ -46,7 +46,7 @@ def bootstrap_expect_below_replicas(values: Values, facts: Facts) -> Iterator[Ru
 
 @rule("broken")
 def bootstrap_expect_above_replicas(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Servers never elect a leader if `bootstrapExpect` exceeds the number of servers.
+    """`bootstrapExpect` must not exceed the number of servers, or they never elect a leader.
 
     If other servers join from outside this Helm release, list them under `retry_join` in `server.extraConfig`.
     """
@@ -67,7 +67,7 @@ def bootstrap_expect_above_replicas(values: Values, facts: Facts) -> Iterator[Ru
 
 @rule("broken")
 def server_replicas_none(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """With no server replicas, all other components fail.
+    """Enabled servers need at least one replica, or all other components fail.
 
     If you scaled the servers down on purpose, keep `server.bootstrapExpect` at the usual count to make this only a
     warning.
@@ -83,7 +83,7 @@ def server_replicas_none(values: Values, facts: Facts) -> Iterator[RuleFinding]:
 
 @rule("warning")
 def mesh_disabled_on_servers(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Sidecars and gateways get their certificates from the servers, which issue none while the mesh is disabled."""
+    """The injector requires `server.connect`, or the servers issue no certificates for sidecars and gateways."""
     is_disabled = not values["server"]["connect"] and not has_agent_option(values, "server", "connect")
     if facts.server and facts.connect_inject and is_disabled:
         yield report_missing_dependency(
@@ -95,7 +95,7 @@ def mesh_disabled_on_servers(values: Values, facts: Facts) -> Iterator[RuleFindi
 
 @rule("warning")
 def server_replicas_even(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """An even number of servers tolerates no more failures than the next lower odd number."""
+    """The number of servers should be odd. An even number tolerates no more failures than one server fewer."""
     replicas = to_int(values["server"]["replicas"])
     if facts.server and replicas > 0 and replicas % 2 == 0:
         count_paths = ["server.replicas", *(["server.bootstrapExpect"] if values["server"]["bootstrapExpect"] else [])]
@@ -111,7 +111,7 @@ def server_replicas_even(values: Values, facts: Facts) -> Iterator[RuleFinding]:
 
 @rule("broken")
 def no_servers_anywhere(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Components never become ready if the Helm release has neither its own servers nor external servers.
+    """The injector, catalog sync, gateways and telemetry collector need the release's own or external servers.
 
     The injector, catalog sync and gateways do not use the servers in `client.join`. To use the servers of another Helm
     release in the cluster, put their Service in `externalServers.hosts`.
@@ -176,7 +176,7 @@ def license_secret_half_given(values: Values, facts: Facts) -> Iterator[RuleFind
 
 @rule("warning")
 def license_not_autoloaded(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Consul 1.10 and later read the license only at startup. The job that applies it later is for older versions."""
+    """License autoloading should be enabled, because Consul 1.10 and later read the license only at startup."""
     if facts.server and facts.has_license and not facts.vault and not facts.license_autoload:
         message = "license autoloading is disabled, and the job that applies the license only works before Consul 1.10"
         hint = remove(_LICENSE_AUTOLOAD_KEY).with_suffix(", unless global.image is older than 1.10")
@@ -185,7 +185,7 @@ def license_not_autoloaded(values: Values, facts: Facts) -> Iterator[RuleFinding
 
 @rule("broken")
 def license_job_under_vault(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """With Vault, the job that applies the license reads a file that does not exist in its pod."""
+    """With Vault, license autoloading must be enabled, because the license job cannot read the license from Vault."""
     if facts.server and facts.vault and facts.has_license and not facts.license_autoload:
         message = "the license job cannot read the license from Vault, and will fail after 20 minutes"
         hint = remove(_LICENSE_AUTOLOAD_KEY).with_suffix("; the servers read the license directly from Vault")
@@ -194,7 +194,7 @@ def license_job_under_vault(values: Values, facts: Facts) -> Iterator[RuleFindin
 
 @rule("broken")
 def expose_serf_port_moved(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The Service that exposes the servers always uses the default gossip port, 8301.
+    """With `server.exposeService`, the servers must use gossip port 8301, to which that Service always routes.
 
     Only client agents use gossip, so this is only a warning for admin partitions without client agents.
     """
@@ -232,7 +232,7 @@ def external_hosts_empty_elsewhere(values: Values, facts: Facts) -> Iterator[Rul
 
 @rule("warning")
 def external_https_port_without_tls(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """With TLS disabled, components send plain HTTP to this port, but servers expect HTTPS on port 8501."""
+    """Without TLS, `externalServers.httpsPort` must be the servers' HTTP port, not the HTTPS port 8501."""
     if facts.external_servers and not facts.tls and values["externalServers"]["httpsPort"] == 8501:
         message = "TLS is disabled, but 8501 is the servers' HTTPS port"
         hint = set_to("externalServers.httpsPort", 8500).with_suffix(
@@ -243,7 +243,7 @@ def external_https_port_without_tls(values: Values, facts: Facts) -> Iterator[Ru
 
 @rule("broken")
 def external_servers_tls_without_ca(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The chart generates no CA for external servers, so pods will wait for a Secret that does not exist."""
+    """External servers with TLS require a CA Secret or `useSystemRoots`, because the chart generates no CA for them."""
     if facts.external_servers and facts.ca_mounted and not values["global"]["tls"]["caCert"]["secretName"]:
         yield RuleFinding(
             "the external servers use TLS, but their CA certificate is not set",
@@ -254,9 +254,9 @@ def external_servers_tls_without_ca(values: Values, facts: Facts) -> Iterator[Ru
 
 @rule("warning")
 def external_hosts_only_first(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """As in the official chart, components use only the first entry of `externalServers.hosts`.
+    """`externalServers.hosts` should have one entry that resolves to all servers.
 
-    New pods cannot start while that server is down.
+    As in the official chart, components use only the first entry, so new pods cannot start while that host is down.
     """
     hosts = values["externalServers"]["hosts"] if facts.external_servers else None
     if hosts and len(hosts) > 1:
@@ -276,7 +276,7 @@ def external_hosts_only_first(values: Values, facts: Facts) -> Iterator[RuleFind
 
 @rule("broken")
 def external_tls_without_server_name(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Components verify the server certificate against `externalServers.tlsServerName`, or else against the host.
+    """With TLS, `externalServers.tlsServerName` is required if the host is an `exec=` command or an IP address.
 
     An `exec=` command is not a host name, so every TLS handshake fails. With an IP address this is only a warning: it
     works if the certificate lists that address.
@@ -304,7 +304,7 @@ def _is_ip_address(host: object) -> bool:
 
 @rule("broken")
 def outside_agents_without_ca(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Client agents do not use the system CA bundle. They need the servers' CA certificate, even for auto-encrypt."""
+    """Client agents need the servers' CA certificate, even with auto-encrypt. They do not use the system CA bundle."""
     uses_auto_encrypt = facts.client and facts.tls and not facts.vault and values["global"]["tls"]["enableAutoEncrypt"]
     # external-servers-tls-without-ca covers external servers without a CA
     is_covered = facts.server or (facts.external_servers and not facts.system_roots)
@@ -318,7 +318,7 @@ def outside_agents_without_ca(values: Values, facts: Facts) -> Iterator[RuleFind
 
 @rule("broken")
 def outside_agents_without_ca_key(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Without auto-encrypt, each client agent signs its own certificate with the CA key.
+    """Without auto-encrypt, client agents need the CA certificate and key to sign their own certificates.
 
     The chart does not generate this key if the servers are external or use a custom certificate.
     """
@@ -346,7 +346,7 @@ def outside_agents_without_ca_key(values: Values, facts: Facts) -> Iterator[Rule
 
 @rule("invalid")
 def skip_watch_without_external_servers(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """`skipServerWatch` is for external servers behind a load balancer. In-cluster server addresses change."""
+    """`skipServerWatch` requires external servers. Components must watch in-cluster servers, whose addresses change."""
     path = "externalServers.skipServerWatch"
     if facts.connect_inject and get_value(values, path) and not facts.external_servers:
         message = "skipServerWatch requires external servers, which are disabled"
@@ -387,7 +387,7 @@ def unknown_image_pull_policy(values: Values, facts: Facts) -> Iterator[RuleFind
 
 @rule("broken")
 def enabled_given_as_text(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Helm treats every nonempty string as true, so a quoted `"false"` enables the component."""
+    """An `enabled` key must be a boolean or `"-"`. Helm treats any other nonempty string, even `"false"`, as true."""
     for path in (*schema.list_paths_referencing("switch"), "global.enabled"):
         value = get_value(values, path)
         if isinstance(value, str) and value not in ("-", ""):
@@ -426,10 +426,10 @@ def client_agents_without_servers(values: Values, facts: Facts) -> Iterator[Rule
 
 @rule("broken")
 def agents_without_login(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """With ACLs, client agents log in to the servers before joining, and do not use `client.join` for the login.
+    """With ACLs, client agents need the release's own or external servers to log in; `client.join` is not enough.
 
-    They use the server Service, which another Helm release with the same `global.name` and namespace may provide. This
-    is therefore only a warning if a name is set.
+    Without `externalServers`, they use the server Service, which another Helm release with the same `global.name` and
+    namespace may provide. This is therefore only a warning if a name is set.
     """
     if facts.client and facts.acls and not facts.server and not facts.external_servers:
         yield RuleFinding(
@@ -468,7 +468,7 @@ def agents_with_own_gossip_key(values: Values, facts: Facts) -> Iterator[RuleFin
 
 @rule("broken")
 def stagger_of_start_reversed(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The startup delay of client agents is between `minSeconds` and `maxSeconds`, so the two must be in order."""
+    """In `client.aclInit.startupStagger`, `minSeconds` must not exceed `maxSeconds`."""
     stagger = values["client"]["aclInit"]["startupStagger"]
     is_enabled = facts.client and stagger["enabled"]
     if is_enabled and to_int(stagger["minSeconds"]) > to_int(stagger["maxSeconds"]):

@@ -14,13 +14,13 @@ from chartgen.values.placeholders import try_replace_name_actions
 
 @rule("invalid")
 def value_template_malformed(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Helm renders this value as a template, so a template error fails the installation."""
+    """A template in a value must render without errors, or the installation fails."""
     return _check_templates(facts, "malformed", "Helm cannot render the template in {path}: {message}")
 
 
 @rule("invalid")
 def value_template_of_another_language(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Helm renders this value as a template. Templates for Vault, Consul or other programs must be escaped."""
+    """Templates for Vault, Consul or other programs must be escaped in values that Helm renders as templates."""
     return _check_templates(facts, "other-language", "the template in {path} is not a Helm template: {message}")
 
 
@@ -32,7 +32,7 @@ def value_template_yields_no_yaml(values: Values, facts: Facts) -> Iterator[Rule
 
 @rule("broken")
 def value_template_leaves_gap(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Helm silently renders an unset value as an empty string."""
+    """A template must read only values that are set. Helm silently renders an unset value as an empty string."""
     return _check_templates(facts, "gap", "the template in {path} renders an empty value: {message}")
 
 
@@ -42,7 +42,7 @@ _PLACEHOLDERS = r"\{\{(Service\.(Name|Namespace|Partition)|Datacenter)\}\}"
 
 @rule("warning")
 def dashboard_url_unknown_placeholder(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The Consul UI supports four placeholders, written without spaces. Any other placeholder breaks the link."""
+    """A dashboard URL may use only the Consul UI's four placeholders, written without spaces. Others break the link."""
     path = "ui.dashboardURLTemplates.service"
     url = get_value(values, path)
     if not facts.server or not isinstance(url, str):

@@ -20,7 +20,7 @@ def _list_customized_paths(values: Values, *paths: str) -> list[str]:
     ]
 
 
-def _report_unused(enabled_path: str, paths: list[str], message: str, prerequisites: str = "") -> RuleFinding:
+def _report_unused_values(enabled_path: str, paths: list[str], message: str, prerequisites: str = "") -> RuleFinding:
     """Report values that have no effect while `enabled_path` is false. Enabling it also requires `prerequisites`."""
     # remove the whole Secret reference, including its secretKey
     removal = remove(*dict.fromkeys(path.removesuffix(".secretName") for path in paths)).with_text(
@@ -44,7 +44,7 @@ _ENABLED_BY = {
 
 @rule("warning")
 def settings_of_another_switch(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """These values have no effect until their feature is enabled by a key elsewhere in the values."""
+    """The CNI token expiration requires `autorotateToken`, and agent metrics options require `enableAgentMetrics`."""
     for path, enabled_path in _ENABLED_BY.items():
         if (
             _list_customized_paths(values, path)
@@ -73,7 +73,7 @@ def vault_settings_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]
         values, *(path for path in schema.list_section_paths(vault) if path != f"{vault}.enabled")
     )
     if customized and not facts.vault:
-        yield _report_unused(
+        yield _report_unused_values(
             f"{vault}.enabled", customized, "Vault is configured but disabled", "a Vault role for the servers"
         )
 
@@ -101,7 +101,7 @@ def tls_settings_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
         "global.tls.enableAutoEncrypt", "global.tls.serverAdditionalDNSSANs",
     )  # fmt: skip
     if customized and not facts.tls and not facts.vault:
-        yield _report_unused("global.tls.enabled", customized, "TLS is configured but disabled")
+        yield _report_unused_values("global.tls.enabled", customized, "TLS is configured but disabled")
 
 
 @rule("warning")
@@ -110,7 +110,9 @@ def acl_tokens_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     names = ("bootstrapToken", "replicationToken", "partitionToken")
     customized = _list_customized_paths(values, *(f"global.acls.{name}.secretName" for name in names))
     if customized and not facts.acls:
-        yield _report_unused("global.acls.manageSystemACLs", customized, "ACL tokens are set, but ACLs are disabled")
+        yield _report_unused_values(
+            "global.acls.manageSystemACLs", customized, "ACL tokens are set, but ACLs are disabled"
+        )
 
 
 @rule("warning")
@@ -121,12 +123,12 @@ def federation_settings_unused(values: Values, facts: Facts) -> Iterator[RuleFin
     )
     if customized and not values["global"]["federation"]["enabled"]:
         message = "a primary datacenter is set, but federation is disabled"
-        yield _report_unused("global.federation.enabled", customized, message, "TLS and a mesh gateway")
+        yield _report_unused_values("global.federation.enabled", customized, message, "TLS and a mesh gateway")
 
 
 @rule("warning")
 def namespace_settings_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Unless Consul namespaces are enabled, all services register in the default namespace."""
+    """A Consul namespace has no effect unless `global.enableConsulNamespaces` is true."""
     customized: list[str | KeyPath] = []
     for section in filter(facts.is_enabled, ("connectInject", "syncCatalog")):
         names = ("consulDestinationNamespace", "mirroringK8SPrefix")
@@ -149,7 +151,7 @@ def namespace_settings_unused(values: Values, facts: Facts) -> Iterator[RuleFind
 
 @rule("warning")
 def partition_name_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Unless admin partitions are enabled, the cluster is in the default partition."""
+    """`global.adminPartitions.name` has no effect unless admin partitions are enabled."""
     customized = _list_customized_paths(values, "global.adminPartitions.name")
     if customized and not facts.partitions:
         enabled_path = "global.adminPartitions.enabled"
@@ -162,7 +164,7 @@ def partition_name_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]
 
 @rule("warning")
 def destination_namespace_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """With namespace mirroring, each service registers in the Consul namespace named after its Kubernetes namespace."""
+    """`consulDestinationNamespace` has no effect with mirroring, which uses the name of the Kubernetes namespace."""
     for section in filter(facts.is_enabled, ("connectInject", "syncCatalog")):
         path, mirrored = (f"{section}.consulNamespaces.{key}" for key in ("consulDestinationNamespace", "mirroringK8S"))
         if _list_customized_paths(values, path) and facts.namespaces and get_value(values, mirrored):
@@ -172,7 +174,7 @@ def destination_namespace_unused(values: Values, facts: Facts) -> Iterator[RuleF
 
 @rule("warning")
 def no_namespace_allowed(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """An empty `k8sAllowNamespaces` list allows no namespaces. Use `*` to allow all."""
+    """`k8sAllowNamespaces` should not be empty, because an empty list allows no namespaces. Use `*` to allow all."""
     for section in filter(facts.is_enabled, ("connectInject", "syncCatalog")):
         path = f"{section}.k8sAllowNamespaces"
         if not get_value(values, path):
@@ -184,7 +186,7 @@ def no_namespace_allowed(values: Values, facts: Facts) -> Iterator[RuleFinding]:
 
 @rule("warning")
 def sync_in_no_direction(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """With both `toConsul` and `toK8S` disabled, catalog sync runs but syncs nothing."""
+    """Catalog sync needs `toConsul` or `toK8S` enabled, or it syncs nothing."""
     sync = values["syncCatalog"]
     if facts.sync_catalog and not sync["toConsul"] and not sync["toK8S"]:
         to_consul, to_k8s, enabled_path = "syncCatalog.toConsul", "syncCatalog.toK8S", "syncCatalog.enabled"
@@ -198,7 +200,7 @@ def sync_in_no_direction(values: Values, facts: Facts) -> Iterator[RuleFinding]:
 
 @rule("warning")
 def namespace_allowed_and_denied(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """A denied namespace is always ignored, even if it is also allowed."""
+    """`k8sDenyNamespaces` should not contain `*` or an allowed namespace, because the deny list takes precedence."""
     for section in filter(facts.is_enabled, ("connectInject", "syncCatalog")):
         allowed = {name for name in values[section]["k8sAllowNamespaces"] or [] if isinstance(name, str)}
         for index, name in enumerate(values[section]["k8sDenyNamespaces"] or []):
@@ -235,7 +237,10 @@ def request_rates_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
 
 @rule("warning")
 def update_partition_holds_all(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Servers with an ordinal below `updatePartition` are not updated. At `replicas` or above, no server is."""
+    """`updatePartition` must be less than `replicas` for any server to be updated.
+
+    Servers with an ordinal below `updatePartition` are not updated.
+    """
     partition, replicas = values["server"]["updatePartition"], values["server"]["replicas"]
     if (
         facts.server
@@ -244,7 +249,7 @@ def update_partition_holds_all(values: Values, facts: Facts) -> Iterator[RuleFin
         and replicas > 0
         and partition >= replicas
     ):
-        message = "updatePartition prevents every server from being updated"
+        message = "no server will be updated, because updatePartition is not less than replicas"
         hint = set_to_user_choice("server.updatePartition", replicas - 1).with_text(
             "lower server.updatePartition step by step to 0"
         )
@@ -261,7 +266,7 @@ def dns_redirection_without_dns(values: Values, facts: Facts) -> Iterator[RuleFi
 
 @rule("warning")
 def dns_service_without_pods(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The Consul DNS Service routes to servers and client agents. With neither, DNS queries fail."""
+    """The Consul DNS Service needs servers, client agents or the DNS proxy in this release to answer queries."""
     explicit_path = next(
         (path for path in ("dns.clusterIP", "dns.enabled") if get_value(values, path) not in (None, False, "-")), ""
     )
@@ -282,7 +287,7 @@ def dns_token_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
 
 @rule("warning")
 def gateway_accounts_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The injector creates the ServiceAccount of each API gateway, without annotations from the values."""
+    """ServiceAccount annotations for API gateways have no effect: the injector creates the ServiceAccounts."""
     path = "connectInject.apiGateway.serviceAccount.annotations"
     if facts.connect_inject and get_value(values, path):
         message = "ServiceAccount annotations for API gateways have no effect"
@@ -293,7 +298,7 @@ def gateway_accounts_unused(values: Values, facts: Facts) -> Iterator[RuleFindin
 
 @rule("warning")
 def wan_address_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """`meshGateway.wanAddress.source` determines which of the other WAN address values are used."""
+    """`wanAddress.static` requires the source `Static`, and `wanAddress.port` is ignored with the source `Service`."""
     source, section = values["meshGateway"]["wanAddress"]["source"], "meshGateway.wanAddress"
     if facts.mesh_gateway and source != "Static" and get_value(values, f"{section}.static"):
         message = f"the static WAN address has no effect because the source is {source}"
@@ -311,7 +316,7 @@ def wan_address_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
 
 @rule("warning")
 def stagger_without_time(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The startup delay of client agents is a random time up to `maxSeconds`, which defaults to 0."""
+    """The startup stagger of client agents requires `maxSeconds` to be greater than its default, 0."""
     path = "client.aclInit.startupStagger"
     if (
         facts.client
@@ -326,7 +331,7 @@ def stagger_without_time(values: Values, facts: Facts) -> Iterator[RuleFinding]:
 
 @rule("warning")
 def telemetry_without_collector(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Sidecars and gateways send metrics to a Service that exists only if the telemetry collector is enabled."""
+    """`global.metrics.enableTelemetryCollector` requires the telemetry collector to be enabled."""
     if (
         facts.connect_inject
         and values["global"]["metrics"]["enableTelemetryCollector"]
@@ -353,7 +358,7 @@ def ui_ingress_without_service(values: Values, facts: Facts) -> Iterator[RuleFin
 
 @rule("warning")
 def parts_of_servers_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """These features apply only to servers that run in this Helm release."""
+    """The UI Ingress, `exposeService`, snapshot agent, audit logs and global registry need servers in this release."""
     for section in (
         "ui.ingress",
         "server.exposeService",

@@ -15,14 +15,14 @@ Resolution = Literal["exact", "range", "unrecorded", "newer", "unknown"]
 
 
 class ChartPin(NamedTuple):
-    """A pinned chart version or range, and the recorded chart versions that it resolves to.
+    """A pinned chart version or range, and the recorded chart versions that it resolves to."""
 
-    `version` supplies the defaults. A key is valid if one of the `candidates` reads it.
-    """
-
+    # the pinned version or range
     text: str
     resolution: Resolution
+    # the recorded chart version that supplies the defaults
     version: str
+    # the chart versions that the pin may stand for; a key is valid if any of them reads it
     candidates: tuple[str, ...]
 
     @property
@@ -62,7 +62,7 @@ class ChartPin(NamedTuple):
         return parse_version_number(self.version) < parse_version_number(version)
 
     def reads(self, path: KeyPath) -> bool:
-        """Return whether the chart reads a key."""
+        """Return whether any of the `candidates` reads the key at `path`."""
         return any(chart_versions.reads_key(path, version) for version in self.candidates)
 
 

@@ -138,7 +138,10 @@ def is_key_in_use(key: KeyPath, effective: Mapping[str, Any]) -> bool:
 
 
 def resolve_value(key: KeyPath, effective: Mapping[str, Any]) -> Any:
-    """Return the value at `key` with `"-"` resolved, or None if the value is empty."""
+    """Return the value at `key` with `"-"` resolved, or None if the value is empty.
+
+    A map is flattened to its nonempty leaves, by path.
+    """
     value = tree.get_value(effective, key)
     if value == "-":
         value = tree.get_value(effective, _INHERITS_FROM.get(key, ("global", "enabled")))

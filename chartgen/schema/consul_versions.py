@@ -17,14 +17,15 @@ T = TypeVar("T")
 
 
 class ConsulVersion(NamedTuple):
-    """A supported Consul minor version, with its image versions and its range of Kubernetes versions.
+    """A supported Consul minor version."""
 
-    `version` is the full Consul version. The control plane was versioned separately before 2.0.
-    """
-
+    # the minor version, such as `2.0`
     name: str
+    # the full Consul version, such as `2.0.3`
     version: str
+    # the oldest and newest supported Kubernetes versions
     kubernetes: tuple[str, str]
+    # the control plane version, which differed from the Consul version before 2.0
     control_plane: str
 
     @property

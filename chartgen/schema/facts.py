@@ -100,6 +100,7 @@ class Facts:
 
     @fact
     def expose_servers(self) -> bool:
+        """Whether the chart creates the Service that exposes the servers outside the cluster."""
         exposed = self.values["server"]["exposeService"]["enabled"]
         return self.server and resolve_enabled(exposed, self.values["global"]["adminPartitions"]["enabled"])
 
@@ -147,6 +148,7 @@ class Facts:
 
     @fact
     def grpc_port(self) -> Any:
+        """The gRPC port of the release's own or external servers."""
         return self.values["externalServers"]["grpcPort"] if self.external_servers else 8502
 
     @fact
@@ -165,6 +167,7 @@ class Facts:
 
     @fact
     def gossip_encrypted(self) -> bool:
+        """Whether a gossip key is generated or supplied."""
         return bool(self.values["global"]["gossipEncryption"]["autoGenerate"]) or self.has_gossip_key
 
     has_license = _make_secret_fact("global.enterpriseLicense")
@@ -232,6 +235,7 @@ class Facts:
 
     @fact
     def federation_secondary(self) -> bool:
+        """Whether federation is enabled and the primary is another datacenter."""
         return self.primary_datacenter is not None and self.primary_datacenter != self.values["global"]["datacenter"]
 
     @fact

@@ -72,7 +72,7 @@ def index_by_key(base: KeyPath) -> dict[str, list[tuple[KeyPath, Node]]]:
 
 
 class MatchQuality(IntEnum):
-    """How well a value matches a schema node: fully, in type only, or not at all."""
+    """How well a value matches a schema node, best first. See `rate_match`."""
 
     FULL = 0
     PARTIAL = 1

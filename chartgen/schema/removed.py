@@ -81,6 +81,7 @@ def _find_enclosing_removals(path: KeyPath) -> list[RemovedValue]:
 
 
 def _get_removal_entry(path: KeyPath) -> RemovedValue:
+    """Return the `_removed.yaml` entry for `path` or its nearest ancestor. The entry must exist."""
     return _find_enclosing_removals(path)[0]
 
 
@@ -274,7 +275,7 @@ def _is_unless_condition_met(path: KeyPath, effective: Mapping[str, Any]) -> boo
 
 
 def _is_value_unused(path: KeyPath, value: Any, effective: Mapping[str, Any]) -> bool:
-    """Return whether the value was a default, matches its replacement, or belongs to a disabled component."""
+    """Return whether a removed value had no effect, such as an empty or default value, or one in a disabled section."""
     removal = _get_removal_entry(path)
     if any(_is_section_disabled(ancestor, effective) for ancestor in _find_enclosing_removals(path)):
         return True
@@ -316,6 +317,7 @@ def is_required_by_removed_value(enabled_path: KeyPath, user: Mapping[str, Any])
 
 
 def _is_enabled(effective: Mapping[str, Any], path: KeyPath) -> bool:
+    """Return whether the value at `path` is true, with "-" inheriting `global.enabled`."""
     value = tree.get_value(effective, path)
     return bool(tree.get_value(effective, ("global", "enabled")) if value == "-" else value)
 
@@ -354,7 +356,7 @@ def drop_unsafe_fix(finding: Finding, effective: Mapping[str, Any], since: str |
         last = max((removal.last for removal in needed), key=consul_versions.parse_version_number)
         text = f"keep it for chart {last} or earlier; for later charts, {finding.hint}"
         return replace(finding, fix=None, hint=Hint(text, _get_alternatives(finding)))
-    return replace(finding, fix=None) if _changes_replacement(finding.fix, effective, since) else finding
+    return replace(finding, fix=None) if _sets_non_default_replacement(finding.fix, effective, since) else finding
 
 
 def _get_alternatives(finding: Finding) -> tuple[tuple[Edit, ...], ...]:
@@ -371,7 +373,7 @@ def _find_removals_still_in_use(
             yield _get_removal_entry(leaf)
 
 
-def _changes_replacement(fix: Fix | None, effective: Mapping[str, Any], since: str | None) -> bool:
+def _sets_non_default_replacement(fix: Fix | None, effective: Mapping[str, Any], since: str | None) -> bool:
     """Return whether a fix sets a replacement key to something other than its default in some chart version."""
     if fix is None or fix.action == "remove":
         return False
@@ -457,6 +459,7 @@ def _build_removal_summary(effect: RemovalEffect, group: Sequence[Finding], sour
 
 
 def _add_line_count(finding: Finding, sources: Sequence[Source]) -> Finding:
+    """Return the finding with the value's number of lines in `found`, if the value spans several lines."""
     line_count = len(values.find_source_lines(finding.path, sources))
     return replace(finding, found=f"{format_path(finding.path)}, {line_count} lines") if line_count > 1 else finding
 

@@ -12,7 +12,7 @@ from chartgen.values.placeholders import make_placeholder
 
 
 def create_compile_context(values: Mapping[str, Any]) -> HelmContext:
-    """Return the template context at compile time, with placeholders for the release and chart metadata."""
+    """Return the template context at build time, with placeholders for the release and chart metadata."""
     release = {name: make_placeholder(f".Release.{name}") for name in ("Name", "Namespace", "Service")}
     chart = {name: make_placeholder(f".Chart.{name}") for name in ("Name", "Version")}
     app = names.get_app_label(values) or make_placeholder('include "consul.name" .')
@@ -66,7 +66,10 @@ def try_expand_template(text: str, data: HelmContext) -> Expansion | None:
 
 
 def try_render_template(text: str, data: HelmContext) -> str | None:
-    """Return the rendered string, or None if only Helm can render it. Embedded YAML may differ in formatting."""
+    """Return the rendered string, or None if only Helm can render it or Helm would fail.
+
+    Embedded YAML may be formatted differently than by Helm.
+    """
     expansion = try_expand_template(text, data)
     return expansion.text if expansion is not None else None
 

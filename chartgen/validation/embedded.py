@@ -26,16 +26,17 @@ OffsetLocator = Callable[[int], Span]
 
 
 class EmbeddedDocuments(NamedTuple):
-    """The user's values with embedded documents parsed.
+    """The result of parsing the YAML and JSON strings in the user's values."""
 
-    `effective` is these values merged with the defaults, `sources` holds the locations inside the strings, and
-    `findings` holds the parse errors. `paths` has the path of each parsed string.
-    """
-
+    # the user's values, with each parsed string replaced by its content
     values: Mapping[str, Any]
+    # `values` merged with the defaults
     effective: Mapping[str, Any]
+    # the path of each parsed string
     paths: frozenset[KeyPath]
+    # the locations of the keys and values inside the strings
     sources: tuple[Source, ...]
+    # the parse errors
     findings: tuple[Finding, ...]
 
 
@@ -216,7 +217,10 @@ def _find_line_starts(text: str) -> list[int]:
 
 
 def _parse_document(text: str, format_name: str) -> Source:
-    """Parse a YAML or JSON string, with locations relative to the string. Raise `Rejected` on errors."""
+    """Parse a YAML or JSON string, with locations relative to the string.
+
+    Raise `Rejected` on invalid YAML or duplicate keys. For invalid JSON, which a rule reports, the data is None.
+    """
     if format_name == "yaml":
         return source.read_text(text, "text", any_shape=True)
     try:

@@ -52,6 +52,7 @@ def _explain_error(error: Any, report_unknown_key: UnknownKeyReporter, sources: 
 
 
 def _report_unknown_keys(error: Any, path: KeyPath, report_unknown_key: UnknownKeyReporter) -> Iterator[Finding]:
+    """Yield a finding for each key that matches neither `properties` nor `patternProperties`."""
     properties, patterns = error.schema.get("properties", {}), error.schema.get("patternProperties", {})
     for key, value in error.instance.items():
         if key not in properties and not any(re.search(pattern, key) for pattern in patterns):

@@ -23,14 +23,13 @@ TemplateErrorKind = Literal["malformed", "other-language", "no-yaml", "gap"]
 
 
 class ValueTemplateError(NamedTuple):
-    """An error at `offset` in a templated value.
+    """An error in a templated value."""
 
-    Helm fails on `malformed` and `other-language` templates. It renders the other kinds, but the output is invalid YAML
-    (`no-yaml`) or lacks a value (`gap`).
-    """
-
+    # Helm fails on `malformed` and `other-language`; it renders the other kinds, but the output is invalid YAML (`no-
+    # yaml`) or lacks a value (`gap`)
     kind: TemplateErrorKind
     message: str
+    # the position of the error in the value
     offset: int
     hint: str = ""
 
@@ -81,6 +80,7 @@ def _find_undefined_template(template: ParsedTemplate, values: Mapping[str, Any]
 
 
 def _suggest_syntax_fix(unknown_function: str) -> str:
+    """Return a hint for a syntax error. `unknown_function` is "" unless the error is an undefined function."""
     if not unknown_function:
         return _UNBALANCED_HINT
     suggestion = suggest.find_closest_name(unknown_function, sorted(FUNCTION_NAMES))

@@ -36,11 +36,13 @@ _IMMUTABLE_KEYS = frozenset((
 
 
 class _UnknownKey(NamedTuple):
-    """An unknown key with its value, the schemas of its valid siblings, and the user's values."""
+    """A key that is not in the schema, with the context needed to suggest a correction."""
 
     path: KeyPath
     value: Any
+    # the schemas of the valid keys in the same map
     siblings: Mapping[str, Node]
+    # all of the user's values
     user: Mapping[str, Any]
 
     @property
@@ -63,11 +65,15 @@ class _UnknownKey(NamedTuple):
 
 
 class _KeyCandidate(NamedTuple):
-    """A possible correction for an unknown key, with the schema and the value for the corrected path."""
+    """A possible correction for an unknown key."""
 
+    # the corrected key path
     path: KeyPath
+    # the schema at `path`
     node: Node
+    # the user's value for `path`
     value: Any
+    # whether the match is reliable enough for an automatic fix
     is_certain: bool = False
 
 
@@ -225,7 +231,7 @@ def _suggest_image_string(key: _UnknownKey) -> str:
 
 
 def _describe_removed_key(name: str) -> str:
-    """Describe what replaced a removed key of this name, or return "" if that is ambiguous."""
+    """Describe what replaced a removed key of this name; return "" if there is no such key or the name is ambiguous."""
     removals = [entry for path, entry in removed.load_removed_values().items() if path[-1] == name]
     # among several matches, use the one under `global`
     removals = removals if len(removals) == 1 else [entry for entry in removals if entry.path[:-1] == ("global",)]
@@ -303,7 +309,10 @@ def _match_alias(key: _UnknownKey) -> _KeyCandidate | None:
 
 
 def _match_spelling(key: _UnknownKey) -> _KeyCandidate | None:
-    """Match the most similar sibling. The match is certain if one letter differs and no other name is similar."""
+    """Match the most similar sibling key.
+
+    The match is certain if one letter differs, the value fits, and no other name is similar.
+    """
     similar = sorted(
         (distance, nodes.rate_match(key.siblings[name], key.value), name)
         for distance, name in suggest.find_similar_names(key.name, key.siblings)

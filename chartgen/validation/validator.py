@@ -69,7 +69,7 @@ def find_schema_errors(
 
 @consul_versions.cache_per_version
 def _build_validator() -> Any:
-    """Build a jsonschema validator for the values that matches patterns as `fast_validator` does."""
+    """Build a jsonschema validator for the values schema, with the pattern matching of `fast_validator`."""
     import jsonschema
 
     def check_pattern(_: Any, regex: str, instance: Any, __: Any) -> Iterator[Any]:
@@ -94,7 +94,10 @@ def _find_template_reads(effective: Mapping[str, Any]) -> frozenset[KeyPath]:
 def _check_sections(
     effective: Mapping[str, Any], defaults: Mapping[str, Any], sections: Mapping[str, Any], path: KeyPath
 ) -> Iterator[Finding]:
-    """Yield a finding for each section that is not a map. All three maps are the subtrees at `path`."""
+    """Yield a finding for each section that is not a map.
+
+    `effective`, `defaults` and `sections` are the subtrees at `path`.
+    """
     for key, subsections in sections.items():
         value, section_path = effective.get(key), (*path, key)
         if isinstance(value, dict):
@@ -127,7 +130,7 @@ def _explain_errors(
     for finding in explain_schema_errors(errors, report_unknown_key, sources):
         if finding.code == "unknown-key" and removed.find_removal(finding.path):
             yield removed.drop_unsafe_fix(removed.report_removed_value(finding.path, effective, user), effective)
-        elif finding.code == "unknown-key" and (version := _find_consul_version_with(finding.path)):
+        elif finding.code == "unknown-key" and (version := _find_consul_version_supporting_key(finding.path)):
             current = consul_versions.get_current_version()
             direction = "later" if consul_versions.parse_version_number(version) > current.sort_key else "earlier"
             with consul_versions.use_consul_version(version):
@@ -144,8 +147,8 @@ def _explain_errors(
             yield finding
 
 
-def _find_consul_version_with(path: KeyPath) -> str | None:
-    """Return the next Consul version that has a key, or else the latest earlier version; None if none has it."""
+def _find_consul_version_supporting_key(path: KeyPath) -> str | None:
+    """Return the first later Consul version that has a key, or else the newest version that has it, or else None."""
     supporting = []
     for version in consul_versions.load_supported_versions().values():
         with consul_versions.use_consul_version(version.name):

@@ -67,7 +67,7 @@ def diagnose_misread_value(path: KeyPath, value: Any, node: Mapping[str, Any]) -
 
 
 def build_unquote_fix(path: KeyPath, value: Any, types: str | Sequence[str]) -> Fix | None:
-    """Return a fix that unquotes a number or boolean, if `types` allows the result."""
+    """Return a fix that unquotes an integer or boolean, or None if `types` does not allow the result."""
     if not isinstance(value, str):
         return None
     accepted_types = {types} if isinstance(types, str) else {*types}
@@ -133,6 +133,7 @@ def suggest_intended_values(path: KeyPath, meanings: Sequence[Any]) -> Hint:
 
 
 def _matches_node(value: Any, node: Mapping[str, Any]) -> bool:
+    """Return whether a value is valid under a schema node."""
     import jsonschema
 
     return bool(jsonschema.Draft7Validator({**node, "$defs": load_full_schema()["$defs"]}).is_valid(value))
@@ -163,7 +164,7 @@ def suggest_list_or_map(path: KeyPath, value: Any, node: Mapping[str, Any]) -> H
 
 
 def _suggest_names_only(path: KeyPath, names: Any, node: Mapping[str, Any]) -> Hint:
-    """Return a hint for name-value pairs where only names are accepted."""
+    """Return a hint to replace name-value pairs with `names`, or an empty hint if the schema rejects `names`."""
     if not _matches_node(names, node):
         return NO_HINT
     key_path = tuple(part for part in path if isinstance(part, str))
