@@ -43,15 +43,17 @@ _STYLE = """
 
 
 class BoxChange(NamedTuple):
-    """A box and its status: "added", "removed", "changed" or "". `before` holds the old details of a changed box."""
+    """A diagram box and how it differs between two topologies."""
 
     box: Box
+    # "added", "removed", "changed", or "" if the box is unchanged
     what: str = ""
+    # the old details of a changed box
     before: tuple[str, ...] = ()
 
 
 def compare_boxes(new: Topology, old: Topology | None) -> list[BoxChange]:
-    """Return the boxes of both topologies, each with its change status."""
+    """Return the boxes of both topologies, each with its change status. Without `old`, no box has changed."""
     changes = []
     for key in bundle.load_table("diagram")["boxes"]:
         box, old_box = new.boxes.get(key), old.boxes.get(key) if old is not None else new.boxes.get(key)

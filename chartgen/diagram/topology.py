@@ -26,9 +26,11 @@ _AGENT_PORTS = (("server", 8300), ("serflan-tcp", 8301))
 
 
 class Box(NamedTuple):
-    """A component inside or outside the cluster. `details` are short lines that describe it."""
+    """A component of an installation, inside or outside the cluster."""
 
+    # the key in `schema/_diagram.yaml`
     key: str
+    # short descriptive lines, such as "3 pods"
     details: tuple[str, ...] = ()
 
     @property
@@ -47,8 +49,9 @@ class Connection(NamedTuple):
 
 
 class Topology(NamedTuple):
-    """The boxes by key, and the connections between them."""
+    """The components of an installation and the connections between the components."""
 
+    # the components, by `Box.key`
     boxes: Mapping[str, Box]
     connections: tuple[Connection, ...]
 
@@ -66,7 +69,7 @@ def derive_topology(objects: Objects) -> Topology:
             details = (_describe_pod_count(box_workloads),) if box_workloads else None
         if details is not None:
             boxes[key], ports[key] = Box(key, details), [*_iter_container_ports(box_workloads)]
-    env = _find_server_environment(objects)
+    env = _find_server_connection_env(objects)
     if "server" in boxes and not ports["server"]:
         # external servers: the ports are in the components' environment; client agents use fixed ports
         api = "https" if env.get("CONSUL_USE_TLS") == "true" else "http"
@@ -96,7 +99,7 @@ def get_component_label(data: Mapping[str, Any]) -> str:
 
 
 def _describe_pod_count(box_workloads: Objects) -> str:
-    """Describe the number of workloads and pods."""
+    """Describe how many pods the workloads run, such as "3 pods", "one per node" or "autoscaled"."""
     if any(workload["kind"] == "DaemonSet" for workload in box_workloads):
         return "one per node"
     replicas = [get_map(workload, "spec").get("replicas") for workload in box_workloads]
@@ -107,8 +110,11 @@ def _describe_pod_count(box_workloads: Objects) -> str:
 
 
 def _describe_servers(server_workloads: Objects, objects: Objects) -> tuple[str, ...] | None:
-    """Return a line on the servers' size and a line on their security features, or None if no servers are used."""
-    running, env = read_servers(objects), _find_server_environment(objects)
+    """Return the details of the server box, or None if the installation uses no servers.
+
+    The details are the servers' size or external address, and their security features, as far as these are known.
+    """
+    running, env = read_servers(objects), _find_server_connection_env(objects)
     if running is not None and server_workloads:
         pvc_templates = list_child_maps(get_map(server_workloads[0], "spec"), "volumeClaimTemplates")
         storage = (
@@ -132,7 +138,7 @@ def _describe_servers(server_workloads: Objects, objects: Objects) -> tuple[str,
     return size, ", ".join(name for name, is_enabled in features if is_enabled) or "no TLS, no ACLs"
 
 
-def _find_server_environment(objects: Objects) -> dict[str, str]:
+def _find_server_connection_env(objects: Objects) -> dict[str, str]:
     """Return the environment of the first container that sets CONSUL_ADDRESSES, or an empty dictionary."""
     for manifest in objects:
         if manifest["kind"] in _WORKLOADS:
@@ -185,7 +191,7 @@ def _describe_datacenters(objects: Objects) -> tuple[str, ...] | None:
 
 
 def _make_presence_describer(key: str) -> Callable[[Objects], tuple[str, ...] | None]:
-    """Return a function that shows a box, without details, only if the component `key` has workloads."""
+    """Return a describer for a box that has no details and is shown only if the component `key` has workloads."""
     return lambda objects: () if find_box_workloads(objects, key) else None
 
 

@@ -112,7 +112,7 @@ def compare_states(old: ReleaseState, new: ReleaseState, target: Target) -> tupl
 
 
 def compare_objects(old: ReleaseState, new: ReleaseState, target: Target) -> tuple[Change, ...]:
-    """Compare the objects of two states without finding the values that cause the changes."""
+    """Return the changed objects between two states, without the causes of the changes."""
     old_objects, new_objects = (
         _select_comparable_objects(old, new, target),
         _select_comparable_objects(new, old, target),
@@ -165,6 +165,7 @@ def has_only_assignments(text: str) -> bool:
 
 
 def _is_assignment(text: str) -> bool:
+    """Return whether a string has the form `key=value` and is not the name of an existing file."""
     return _ASSIGNMENT.match(text) is not None and not os.path.exists(text)
 
 
@@ -195,7 +196,7 @@ def find_state_targets(text: str) -> list[TargetCandidate]:
 # both states are inspected before either is read
 @lru_cache(maxsize=2)
 def _parse_manifests(name: str, data: bytes) -> tuple[Mapping[str, Any], ...]:
-    """Parse a file into objects without their cluster-set fields. A file that is not a manifest has no objects."""
+    """Parse manifests, dropping the fields that the cluster sets. Return () for any other kind of file."""
     return tuple(map(manifest_reader.strip_cluster_fields, manifest_reader.parse_if_manifests(name, data)))
 
 

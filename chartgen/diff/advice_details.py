@@ -52,6 +52,7 @@ def _create_version_reminder(version: str) -> Step:
 
 
 def _is_separate_upgrade_required(advice: Advice) -> bool:
+    """Return whether the advice is about a harmful change, or has steps that edit values or use a runbook."""
     return advice.consequence in HARMFUL_CONSEQUENCES or any(step.edits or step.runbook for step in advice.steps)
 
 
@@ -92,7 +93,7 @@ def _expand_copy_edit(edit: ValueEdit, old: ReleaseState, new: ReleaseState) -> 
 
 
 def _add_runbook_command(step: Step, edits: Sequence[ValueEdit], old: ReleaseState, new: ReleaseState) -> Step:
-    """Return the step with a `chartgen runbook` command for the running values and `edits`."""
+    """Return the step with a `chartgen runbook` command that passes the running values and `edits`."""
     release, namespace = old.target.printed_release, old.target.printed_namespace
     commands, text, options = [], step.text, old.input_options
     if options is None:

@@ -34,14 +34,13 @@ _WHOLE_OBJECT: KeyPath = ()
 
 
 class _TrialResults(NamedTuple):
-    """The results of the trial renders; empty if a state cannot be rendered.
+    """The results of the trial renders. All fields are empty if a state cannot be rendered."""
 
-    `effects` maps each value to the paths that reverting it changes in each object. `changed_values` lists the values
-    that differ, and `documents` holds the documents of both states.
-    """
-
+    # for each reverted value, the paths that change in each object
     effects: Mapping[Cause, Mapping[ObjectIdentity, Sequence[KeyPath]]] = {}
+    # the values that differ between the states
     changed_values: Sequence[Cause] = ()
+    # the rendered documents of both states
     documents: Mapping[ObjectIdentity, Document] = {}
 
 
@@ -92,7 +91,7 @@ def _is_path_affected(path: KeyPath, changed: Iterable[KeyPath]) -> bool:
 def _find_transform_causes(
     path: KeyPath, new: Iterable[ChangedField], old: Iterable[ChangedField], *, known_causes: Sequence[Cause]
 ) -> Iterable[Cause]:
-    """Return the patches and flags that changed a field, preferring the new state's to the old state's.
+    """Return the patches and flags that changed a field in the new state or, if there are none, in the old state.
 
     Causes that are already in `known_causes` are omitted. A patch or flag that changed the field in both states counts
     only if no value causes the difference.
@@ -142,7 +141,7 @@ def _run_trial_renders(old: ReleaseState, new: ReleaseState, target: Target) -> 
         documents = {**old_trial.documents, **new_trial.documents}
         old_values = old.values
         paths = _find_changed_values(new.values, old_values)
-    changed_values = [_locate_cause(path, old, new) for path in paths]
+    changed_values = [_create_value_cause(path, old, new) for path in paths]
     variants = [
         (cause, tree.replace_value(new.values, cause.path, tree.get_value(old_values, cause.path)), version)
         for cause in (changed_values if len(changed_values) <= _MAX_TRIALS else ())
@@ -183,8 +182,8 @@ def _diff_trials(before: ProbeRender, after: ProbeRender) -> dict[ObjectIdentity
     return changed
 
 
-def _locate_cause(path: KeyPath, old: ReleaseState, new: ReleaseState) -> Cause:
-    """Create the cause for a value, with the location that sets the value. The new state is searched first."""
+def _create_value_cause(path: KeyPath, old: ReleaseState, new: ReleaseState) -> Cause:
+    """Return a `Cause` with the location that sets a value in the new state, or else in the old state."""
     for sources in (_list_value_sources(new, old), _list_value_sources(old, new)):
         origin = values.find_origin(path, sources)
         if origin is not None:

@@ -66,7 +66,7 @@ def load_chart_state(
         sources = (*select_install_values(target, recompile.read_install_time_keys(meta)), *loaded.sources)
         effective_values = merging.apply_defaults(merge_sources(sources), values.data) if sources else values.data
         objects = None
-        if not sources or _can_accept_values(effective_values, values.data, files, meta):
+        if not sources or _is_certain_to_accept_values(effective_values, values.data, files, meta):
             objects = _render_compiled_chart(path, files, meta, effective_values, target)
         if objects is None:
             objects = _render_with_helm(path, merge_sources(sources), target)
@@ -130,10 +130,10 @@ def _list_install_paths(meta: Mapping[str, Any]) -> list[tuple[str, ...]]:
     return [tuple(name.split(".")) for name in recompile.read_install_time_keys(meta)]
 
 
-def _can_accept_values(
+def _is_certain_to_accept_values(
     values: Mapping[str, Any], built: Mapping[str, Any], files: Mapping[str, bytes], meta: Mapping[str, Any]
 ) -> bool:
-    """Return whether Helm is certain to accept the values for a compiled chart. Otherwise, Helm must validate them."""
+    """Return whether a compiled chart is certain to accept the values. If not, Helm must validate the values."""
     chart_schema = source.read_text(files.get(_SCHEMA) or b"{}", _SCHEMA).data
     return frozen.is_accepted_override(values, built, _list_install_paths(meta), chart_schema)
 
@@ -141,9 +141,9 @@ def _can_accept_values(
 def _render_compiled_chart(
     path: str, files: Mapping[str, bytes], meta: Mapping[str, Any], values: Mapping[str, Any], target: Target
 ) -> list[Mapping[str, Any]] | None:
-    """Render the templates of a compiled chart; return None if one of them needs Helm.
+    """Render the templates of a compiled chart without Helm; return None if a template requires Helm.
 
-    Compiling its values again would not do: another version of chartgen may have built it.
+    Recompiling the values could give different objects, because another chartgen version may have built the chart.
     """
     helpers = [data.decode(errors="replace") for file, data in files.items() if file.endswith(".tpl")]
     name, version = str(meta.get("name")), str(meta.get("version"))

@@ -19,7 +19,7 @@ from chartgen.impact.steps import Step
 from chartgen.secrets.conceal import has_unpublishable_value, redact_free_form_line
 from chartgen.values.user_text import escape_markdown, format_code_block, format_code_span, replace_nonprintable
 
-# a comment on GitHub has at most 65,536 characters; this leaves room for a few lines around the text
+# a GitHub comment has at most 65,536 characters; this leaves room for a few lines around the text
 MAX_COMMENT_LENGTH = 64_000
 _MAX_PROBLEMS, _MAX_SENTENCE_LENGTH = 20, 1_500
 _CODE_SPAN = re.compile(r"`([^`]+)`")
@@ -68,7 +68,7 @@ def format_failure_comment(findings: Sequence[Finding]) -> str:
 
 
 def format_problem_lines(findings: Sequence[Finding]) -> list[str]:
-    """Format errors and caveats as the lines of a Markdown list; return an empty list if there are none."""
+    """Format the errors, and the findings that make a comparison less reliable, as the lines of a Markdown list."""
     problems = [finding for finding in findings if finding.severity == "error" or finding.code in _CAVEAT_CODES]
     lines = []
     for finding in problems[:_MAX_PROBLEMS]:

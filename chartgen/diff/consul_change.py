@@ -19,7 +19,7 @@ _SOURCE = "Consul on Kubernetes version compatibility"
 
 
 class ConsulChange(NamedTuple):
-    """Two different Consul versions, such as `1.21` and `2.0`."""
+    """A change from one Consul version to another, such as from `1.21` to `2.0`."""
 
     old: str
     new: str
@@ -72,13 +72,13 @@ def check_chart_consul_version(changes: Sequence[Change], old: ReleaseState, new
 def _find_chart_change(changes: Sequence[Change], old: ReleaseState, new: ReleaseState) -> ConsulChange | None:
     """Return the change of the Consul version that the chart was built for, or None if there is no sign of a change."""
     # Manifests do not record their chart's Consul version, and their images may be pinned to another one.
-    if "manifests" in (old.kind, new.kind) and not any(map(_is_typical_of_new_version, changes)):
+    if "manifests" in (old.kind, new.kind) and not any(map(_is_crd_or_control_plane_change, changes)):
         return None
     return _find_version_change(_find_chart_consul_version(old), _find_chart_consul_version(new))
 
 
-def _is_typical_of_new_version(change: Change) -> bool:
-    """Return whether a change affects a CRD or the control plane's command line."""
+def _is_crd_or_control_plane_change(change: Change) -> bool:
+    """Return whether a change alters the behavior of a CRD or of the control plane's command line."""
     if change.kind == "CustomResourceDefinition":
         return change.weight == "meaning"
     has_new_command = any(field.changes_behavior and "command" in field.path for field in change.fields)

@@ -42,17 +42,19 @@ _MAX_LINES = 60
 
 @dataclass(frozen=True, slots=True)
 class UpgradeDiff:
-    """The differences between two states of a Helm release, and the impact of upgrading.
+    """The differences between two states of a Helm release, and the impact of upgrading."""
 
-    It holds the names of both states, the impact on Kubernetes, the advice for Consul, the required chart version bump,
-    and the build flags that differ.
-    """
-
+    # the name of the old state
     old: str
+    # the name of the new state
     new: str
+    # the changed objects, with their effects in Kubernetes
     impacts: tuple[Impact, ...]
+    # the effects on Consul, with the steps for a safe upgrade
     advice: tuple[Advice, ...]
+    # the required chart version bump, or None if the chart needs no new version
     bump: Bump | None
+    # the build flags that differ
     flags: tuple[FlagChange, ...] = ()
 
     @property
@@ -114,7 +116,10 @@ def _explain_placeholders(difference: UpgradeDiff) -> str:
 
 
 def group_version_steps(advice: Sequence[Advice]) -> Iterator[tuple[str, list[Step]]]:
-    """Yield the steps before and after the upgrade to each Consul version, and before its rollback, with titles."""
+    """Yield a title and the steps for each phase of a Consul version change.
+
+    The phases are before the upgrade, after the upgrade, and before a rollback. Phases without steps are skipped.
+    """
     for version in dict.fromkeys(item.consul_version for item in advice if item.consul_version):
         rows = [item for item in advice if item.consul_version == version]
         phases = {
@@ -157,7 +162,7 @@ def _format_flag_change(flag: FlagChange) -> str:
     return f"{flag.name} {old} → {new}"
 
 
-def _split_lines(value: Any) -> list[str]:
+def _split_value_into_lines(value: Any) -> list[str]:
     """Split a value into lines for diffing. A JSON string is indented, and each list item starts a line."""
     if value is None:
         return []
@@ -175,7 +180,9 @@ def _split_lines(value: Any) -> list[str]:
 
 def diff_lines(old: Any, new: Any) -> list[str]:
     """Return a unified diff of two values as lines, truncated to `_MAX_LINES`."""
-    diff = difflib.unified_diff(_split_lines(old), _split_lines(new), lineterm="", n=_CONTEXT_LINES)
+    diff = difflib.unified_diff(
+        _split_value_into_lines(old), _split_value_into_lines(new), lineterm="", n=_CONTEXT_LINES
+    )
     # the first three lines are headings
     lines = ["⋯" if line.startswith("@@") else line for line in [*diff][3:]]
     if len(lines) > _MAX_LINES:

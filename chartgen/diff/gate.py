@@ -31,7 +31,7 @@ def is_fail_level_reached(level: str, consequence: Consequence, *, is_changed: b
 
 
 def check_state_comparable(state: ReleaseState, paths: Sequence[str]) -> Iterator[Finding]:
-    """Report a state that is empty or has errors, and so may not match the running release."""
+    """Report a state that may not match the running release because the state is empty or has errors."""
     blank = [path for path in paths if _is_blank_file(path)]
     # an empty layer is common; an empty pipe, or nothing but empty files, means that a command failed
     empty = blank if blank == list(paths) else [path for path in blank if files.is_pipe(path)]
@@ -48,7 +48,7 @@ def check_state_comparable(state: ReleaseState, paths: Sequence[str]) -> Iterato
 
 
 def select_errors(findings: Sequence[Finding]) -> tuple[Finding, ...]:
-    """Return the findings that prevent a comparison."""
+    """Return the findings whose severity is "error"."""
     return tuple(finding for finding in findings if finding.severity == "error")
 
 
@@ -62,7 +62,7 @@ def convert_old_revision_error(error: Finding, since: str) -> Finding:
 
 
 def _is_blank_file(path: str) -> bool:
-    """Return whether a file contains only comments, YAML document markers or null."""
+    """Return whether a file contains only blank lines, comments, YAML document markers or null."""
     if charts.is_chart_path(path):
         return False
     data = files.read_input(path)

@@ -29,20 +29,22 @@ _MAX_VALUE_LENGTH = 160
 
 
 class ChartChange(NamedTuple):
-    """The change to one chart of chartgen.yaml.
-
-    `changed_values` are the values that differ, such as `server.replicas: 3 → 5`. `details` is the difference in the
-    output format. `old_name` is set if the chart replaces a removed one with the same values files.
-    """
+    """A change to one chart in chartgen.yaml."""
 
     name: str
     what: ChartStatus
     consequence: Consequence = "nothing"
+    # false if the API server will store identical objects
     is_changed: bool = True
+    # the consequence of the upgrade, with the reason if the upgrade is harmful
     verdict: str = ""
+    # the required version bump, or "unchanged"
     version: str = ""
+    # the values that differ, such as `server.replicas: 3 → 5`
     changed_values: tuple[str, ...] = ()
+    # the chart's diff in the requested output format
     details: Any = None
+    # the name of a removed chart that had the same values files, or ""
     old_name: str = ""
 
     @property

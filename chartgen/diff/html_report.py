@@ -177,7 +177,7 @@ def _iter_connection_rows(topology: Topology) -> Iterator[Row]:
 
 
 def _iter_secret_rows(objects: Objects) -> Iterator[Row]:
-    """Yield a row for each Secret that pods read: its name, its readers and who creates it."""
+    """Yield a row for each Secret that pods read: its name, the workloads that read it, and its creator."""
     readers: dict[str, list[str]] = {}
     commands_and_configs = []
     for data in objects:

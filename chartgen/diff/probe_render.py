@@ -26,7 +26,7 @@ class ProbeRender(NamedTuple):
     evaluate: ExpressionEvaluator
 
     def find_changed_documents(self, other: "ProbeRender") -> dict[ObjectIdentity, list[Document]]:
-        """Map each object that differs between two renders to its one or two documents."""
+        """Map each object that differs between two renders to its documents: two if it is in both renders, else one."""
         keys = self.documents.keys() | other.documents.keys()
         documents_by_key = {
             key: [trial.documents[key] for trial in (self, other) if key in trial.documents] for key in keys

@@ -1,6 +1,6 @@
 """Advice for a Helm release whose values the new chart rejects.
 
-`helm upgrade` reuses the release's values unless it is given others.
+`helm upgrade` reuses the release's values unless it is given new values.
 """
 
 import json

@@ -15,46 +15,48 @@ StateKind = Literal["values", "chart", "manifests"]
 
 
 class FlagChange(NamedTuple):
-    """A `chartgen build` flag that differs between two states.
-
-    `old` and `new` are its arguments: None if the flag was not used, "" if it has no argument.
-    """
+    """A `chartgen build` flag that differs between two states."""
 
     name: str
+    # the arguments in the old state: None if the flag was not passed, "" if it takes no argument
     old: str | None
+    # the arguments in the new state, in the same form
     new: str | None
 
 
 @dataclass(frozen=True, slots=True)
 class ReleaseState:
-    """The objects of a Helm release and, for values and compiled charts, the effective values and their sources.
+    """The objects of a Helm release before or after an upgrade, and what is known about how they were built."""
 
-    - `templates` has the chart's file for each object, if the state was compiled from values.
-    - `chart` and `version` are the name and version of a chart.
-    - `flags` are the `chartgen build` flags of the chart; None if chartgen did not build it.
-    - `image_flag_sources` are the values that these flags changed (`--mirror`, `--digests`).
-    - `marks` are the fields that patches and flags changed, by object. The mark of a removed object has no path.
-    - `target` is the Helm release that the objects belong to, with the Consul version of this state.
-    - `input_options` are the options with which another command reads the same values; None if they are not in files.
-    - `build_options` are the --late, --mirror, --digests and --patches options that the values were compiled with.
-    - `rejected_keys` are the keys of the release's values that the chart has baked in differently.
-    """
-
+    # the name to show in reports
     name: str
+    # the kind of input that the state was loaded from
     kind: StateKind
     objects: tuple[Mapping[str, Any], ...]
+    # the effective values; None for manifests and for charts that chartgen did not build
     values: Mapping[str, Any] | None = None
+    # the files and flags that set the values
     sources: tuple[Source, ...] = ()
+    # the chart file of each object, if the state was compiled from values
     templates: tuple[str, ...] = ()
     findings: tuple[Finding, ...] = ()
+    # the chart's name, if the state was loaded from a chart
     chart: str = ""
+    # the chart's version, if the state was loaded from a chart
     version: str = ""
+    # the `chartgen build` flags of the chart; None if they are unknown
     flags: tuple[str, ...] | None = None
+    # the values that --mirror and --digests changed
     image_flag_sources: tuple[Source, ...] = ()
+    # the fields of each object that patches and flags changed; an empty path marks a removed object
     marks: Mapping[ObjectIdentity, tuple[ChangedField, ...]] = field(default_factory=dict)
+    # the command-line options that load the same values; None if the values are not in regular files
     input_options: tuple[str, ...] | None = None
+    # the Helm release that the objects belong to, with the Consul version of this state
     target: Target = field(default_factory=resolve_target)
+    # the keys of the release's values that conflict with the values baked into the chart
     rejected_keys: tuple[KeyPath, ...] = ()
+    # the --late, --mirror, --digests and --patches options that the values were compiled with
     build_options: tuple[str, ...] = ()
 
     @property

@@ -119,7 +119,7 @@ def _format_advice(advice: Advice, paint: Paint, details: bool) -> Iterator[str]
 
 
 def _format_version_steps(advice: Sequence[Advice], paint: Paint) -> Iterator[list[str]]:
-    """Yield a titled block of lines for the steps before or after each Consul version change."""
+    """Yield a titled block of steps for each phase of a Consul version change, such as "before the upgrade"."""
     for title, steps in group_version_steps(advice):
         yield [paint(title, "1"), *(line for step in steps for line in _format_step(step, "  ", "-", paint))]
 
@@ -150,13 +150,13 @@ def _format_object_rows(impacts: Sequence[Impact], paint: Paint) -> Iterator[str
         label = paint(f"{CONSEQUENCE_LABELS[impact.consequence]:<{label_width}}", _COLORS[impact.consequence])
         inline_field = ""
         if len(fields) == 1 and _can_show_inline(fields[0]) and len(fields[0].display_path) < _MAX_INLINE:
-            inline_field = f"  {_format_field(fields[0], paint)}"
+            inline_field = f"  {_format_inline_field(fields[0], paint)}"
         causes = change.causes or dict.fromkeys(cause for field in fields for cause in field.causes)
         padded_title = paint(f"{title:<{width}}", _SIGN_COLORS[change.what])
-        yield f"{padded_title}  {label}{inline_field}{_format_causes(causes, paint)}".rstrip()
+        yield f"{padded_title}  {label}{inline_field}{_format_causes_comment(causes, paint)}".rstrip()
 
 
-def _format_causes(causes: Iterable[Cause], paint: Paint) -> str:
+def _format_causes_comment(causes: Iterable[Cause], paint: Paint) -> str:
     """Format the causes of a difference as an end-of-line comment."""
     text = format_causes(causes)
     return paint(f"  # {text}", "2") if text else ""
@@ -168,7 +168,7 @@ def _format_object_details(impact: Impact, spelling: bool, paint: Paint, width: 
     title = paint(f"{_SIGNS[change.what]} {change.title}", _SIGN_COLORS[change.what] + ";1")
     namespace = f" in {change.namespace}" if change.namespace else ""
     label = paint(CONSEQUENCE_LABELS[impact.consequence], _COLORS[impact.consequence])
-    yield f"{title}{namespace}: {label}{_format_causes(change.causes, paint)}"
+    yield f"{title}{namespace}: {label}{_format_causes_comment(change.causes, paint)}"
     for effect in impact.effects:
         if effect.reason:
             mark = "!" if effect.consequence in HARMFUL_CONSEQUENCES else "→"
@@ -181,9 +181,9 @@ def _format_object_details(impact: Impact, spelling: bool, paint: Paint, width: 
         subject = "the configuration checksum" if is_checksum else "the formatting"
         yield f"    only {subject} differs; use --spelling to show the difference"
     for changed in shown:
-        suffix = _SIGNIFICANCE_NOTES[changed.weight] + _format_causes(changed.causes, paint)
+        suffix = _SIGNIFICANCE_NOTES[changed.weight] + _format_causes_comment(changed.causes, paint)
         if _can_show_inline(changed):
-            yield f"    {_format_field(changed, paint)}{suffix}"
+            yield f"    {_format_inline_field(changed, paint)}{suffix}"
             continue
         yield f"    {changed.display_path}:{suffix}"
         for line in map(replace_nonprintable, diff_lines(changed.old, changed.new)):
@@ -191,7 +191,7 @@ def _format_object_details(impact: Impact, spelling: bool, paint: Paint, width: 
             yield "      " + paint(shown_line, {"+": "32", "-": "31"}.get(line[:1], "2"))
 
 
-def _format_field(field: FieldChange, paint: Paint) -> str:
+def _format_inline_field(field: FieldChange, paint: Paint) -> str:
     """Format a field with short values, such as `spec.replicas: 3 → 5`."""
     old, new = (
         paint("none", "2") if value is None else paint(replace_nonprintable(_format_inline_value(value)), color)
@@ -201,7 +201,7 @@ def _format_field(field: FieldChange, paint: Paint) -> str:
 
 
 def _can_show_inline(field: FieldChange) -> bool:
-    """Return whether a field's old and new values fit on one line."""
+    """Return whether a field's old and new values are both short, single-line, and scalar or empty."""
     if any(isinstance(value, str) and "\n" in value for value in (field.old, field.new)):
         return False
     strings = [_format_inline_value(value) for value in (field.old, field.new)]

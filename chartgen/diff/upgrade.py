@@ -37,7 +37,7 @@ def assess_upgrade(changes: Sequence[Change], old: ReleaseState, new: ReleaseSta
     consul_advice = complete_advice(
         (*check_chart_consul_version(changes, old, new), *advise_on_upgrade(changes)), old, new, consul_change
     )
-    all_advice = (*consul_advice, *_advise_on_versions(old, new))
+    all_advice = (*consul_advice, *_advise_on_consul_versions(old, new))
     version_bump = "major" if consul_change else choose_bump(changes)
     difference = UpgradeDiff(
         old.name, new.name, predict_impacts(changes), all_advice, version_bump, diff_build_flags(old, new)
@@ -57,7 +57,7 @@ def assess_baseline_upgrade(baseline: Baseline, chart: Chart) -> UpgradeDiff:
     return assess_upgrade(compare_objects(old, new, target), old, new)
 
 
-def _advise_on_versions(old: ReleaseState, new: ReleaseState) -> Iterator[Advice]:
+def _advise_on_consul_versions(old: ReleaseState, new: ReleaseState) -> Iterator[Advice]:
     """Yield advice for each Consul version that the upgrade enters or the rollback leaves."""
     versions = [find_consul_version(state.objects) for state in (old, new)]
     if versions[0] is None or versions[1] is None:

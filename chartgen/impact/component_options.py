@@ -50,7 +50,7 @@ def read_component_options(objects: Objects) -> dict[str, FlatOptions]:
 
 
 def _merge_agent_options(options: Iterator[_Option]) -> FlatOptions:
-    """Merge options as Consul does: lists are concatenated, and otherwise the last value wins."""
+    """Merge options over the defaults as Consul does: lists are concatenated, else the last nonempty value wins."""
     table = bundle.load_table("component_options")
     merged: FlatOptions = dict(table["defaults"])
     for key, value in options:

@@ -16,17 +16,18 @@ CONSEQUENCES: tuple[Consequence, ...] = ("refused", "loses-data", "restarts", "r
 
 @dataclass(frozen=True, slots=True)
 class Effect:
-    """One effect of a change, with its reason, an optional workaround and a documentation reference (`source`).
-
-    `commands` belong to the workaround. An effect that `needs_operator` is harmless only if the upgrade is supervised.
-    """
+    """One effect of a change to an object."""
 
     consequence: Consequence
     reason: str
     workaround: str = ""
+    # a reference to the documentation of this behavior
     source: str = ""
+    # the field that causes the effect
     path: KeyPath = ()
+    # the shell commands for the workaround
     commands: tuple[str, ...] = ()
+    # whether the effect is harmless only if an operator supervises the upgrade
     needs_operator: bool = False
 
     @property

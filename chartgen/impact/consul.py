@@ -82,7 +82,7 @@ def _check_data_directory(old: Servers, new: Servers) -> Iterator[Advice]:
 
 
 def _check_domain(old: Servers, new: Servers) -> Iterator[Advice]:
-    """Report a changed Consul domain, which breaks agents that verify the servers' hostnames."""
+    """Report a changed Consul domain, with different advice if the agents verify the servers' hostnames."""
     old_domain, new_domain = (side.configuration.get("domain") for side in (old, new))
     if not old_domain or not new_domain or old_domain == new_domain:
         return
@@ -95,7 +95,7 @@ def _check_domain(old: Servers, new: Servers) -> Iterator[Advice]:
 
 
 def _check_server_scaling(old: Servers, new: Servers) -> Iterator[Advice]:
-    """Report the quorum risks of scaling the servers down, or of rolling back after scaling up."""
+    """Report how a changed number of servers affects quorum, during the upgrade or its rollback."""
     counts = {"old": old.replicas, "new": new.replicas}
     if new.replicas < min(old.replicas, 2):
         yield create_advice("last-server" if new.replicas else "servers-stopped", old, **counts)
@@ -127,7 +127,7 @@ def _check_bootstrap_expect(old: Servers, new: Servers) -> Iterator[Advice]:
 
 
 def _check_server_storage(old: Servers, new: Servers) -> Iterator[Advice]:
-    """Report a change of the servers' PVC size or storage class, with the steps to resize or replace the volumes."""
+    """Report a changed PVC size or storage class for the servers, with the steps to resize or replace the volumes."""
     old_size, new_size = parse_quantity(old.storage) or 0, parse_quantity(new.storage) or 0
     if old.storage_class != new.storage_class:
         problem = "the storage class of a PVC is immutable"

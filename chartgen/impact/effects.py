@@ -43,9 +43,10 @@ _DEFAULT_DELETE_POLICY = "before-hook-creation"
 
 @dataclass(frozen=True, slots=True)
 class Impact:
-    """A change and its effects: at least one, most severe first."""
+    """A change to an object, and the effects of that change."""
 
     change: Change
+    # at least one effect, most severe first
     effects: tuple[Effect, ...]
 
     @property
@@ -66,7 +67,10 @@ def predict_impacts(changes: Sequence[Change]) -> tuple[Impact, ...]:
 
 
 def advise_on_upgrade(changes: Sequence[Change]) -> tuple[Advice, ...]:
-    """Return advice on how the changes affect Consul, and on any changes that are not known to be safe."""
+    """Return advice on how the changes affect Consul.
+
+    Changes that are not known to be safe are reported too, unless other advice already requires an operator.
+    """
     if not changes or _is_first_installation(changes):
         return consul.advise_on_consul_changes(changes)
     applied = [change for change in changes if _is_applied_by_helm(change)]
@@ -82,7 +86,10 @@ def advise_on_upgrade(changes: Sequence[Change]) -> tuple[Advice, ...]:
 
 
 def _is_applied_by_helm(change: Change) -> bool:
-    """Return whether Helm applies a change in an upgrade or rollback. Helm skips kept objects and other hooks."""
+    """Return whether Helm applies a change in an upgrade or rollback.
+
+    Helm does not delete hooks or objects with the `keep` resource policy, and it runs only upgrade and rollback hooks.
+    """
     annotations = get_map(get_map(change.new or change.old, "metadata"), "annotations")
     if change.what == "removed":
         return not is_hook(change.old) and annotations.get("helm.sh/resource-policy") != "keep"
@@ -145,7 +152,7 @@ def _predict_effects(change: Change, changes: Sequence[Change], index: WorkloadI
             _is_applied_by_helm(change) and list_unverified_changes(change) and not _is_first_installation(changes)
         )
         yield Effect("reloads" if may_interfere else "nothing", "will be created")
-        yield from _check_rollback_data_loss(change, changes)
+        yield from _predict_rollback_data_loss(change, changes)
     elif change.what == "removed":
         yield _predict_removal_effect(change, changes)
     elif change.weight == "stored":
@@ -161,7 +168,7 @@ def _predict_effects(change: Change, changes: Sequence[Change], index: WorkloadI
         yield from immutable.find_rejected_rollbacks(change)
 
 
-def _check_rollback_data_loss(added: Change, changes: Sequence[Change]) -> Iterator[Effect]:
+def _predict_rollback_data_loss(added: Change, changes: Sequence[Change]) -> Iterator[Effect]:
     """Yield an effect if a rollback would lose data by deleting an added object. A first install has no rollback."""
     removal = _predict_removal_effect(replace(added, what="removed", old=added.new, new=None), ())
     if removal.consequence == "loses-data" and not _is_first_installation(changes):
@@ -271,6 +278,7 @@ def _find_replacement_workload(removed: Change, changes: Sequence[Change]) -> st
 
 
 def is_hook(data: Mapping[str, Any] | None) -> bool:
+    """Return whether an object has a `helm.sh/hook` annotation."""
     return bool(get_map(get_map(data, "metadata"), "annotations").get("helm.sh/hook"))
 
 

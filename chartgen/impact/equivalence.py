@@ -109,7 +109,7 @@ def is_equivalent_string(kind: str, path: KeyPath, old: Any, new: Any) -> bool:
         return False
     # a network's configuration is JSON in a string field
     holds_data = parent in FIELD_GROUPS["free_maps"] or (kind, field) == ("NetworkAttachmentDefinition", "config")
-    return holds_data and _has_same_data(field, old, new)
+    return holds_data and _is_equivalent_embedded_file(field, old, new)
 
 
 def is_same_command(field: str, old: list[Any], new: list[Any]) -> bool:
@@ -121,11 +121,11 @@ def has_same_arguments(old: Mapping[str, Any], new: Mapping[str, Any]) -> bool:
     """Return whether two containers start their programs with equivalent arguments."""
     if not isinstance(old.get("args"), list) or not isinstance(new.get("args"), list):
         return False
-    old_argv, new_argv = ([_get_program(side), *side["args"]] for side in (old, new))
+    old_argv, new_argv = ([_get_container_program(side), *side["args"]] for side in (old, new))
     return is_same_command("command", old_argv, new_argv) or is_same_command("args", old_argv, new_argv)
 
 
-def _get_program(container: Mapping[str, Any]) -> str:
+def _get_container_program(container: Mapping[str, Any]) -> str:
     """Return a container's command, or the last segment of its image name if it has no command."""
     command = container.get("command")
     if isinstance(command, list):
@@ -147,8 +147,8 @@ def _normalize_command(field: str, words: list[Any]) -> Any:
     return tuple(parts)
 
 
-def _has_same_data(name: str, old: str, new: str) -> bool:
-    """Return whether two embedded documents, such as files in a ConfigMap, contain the same data."""
+def _is_equivalent_embedded_file(name: str, old: str, new: str) -> bool:
+    """Return whether two embedded files, such as JSON, YAML or scripts in a ConfigMap, differ only in formatting."""
     if old.strip() == new.strip() and "\n" in old.strip():
         return True
     if name.startswith("vault.hashicorp.com/") and "{{" in old:

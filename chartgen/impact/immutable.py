@@ -63,7 +63,7 @@ def _normalize_specs(change: Change) -> tuple[Mapping[str, Any], Mapping[str, An
 
 def _check_stateful_set_update(change: Change) -> Iterator[Effect]:
     """Report changes to the immutable fields of a StatefulSet, such as `volumeClaimTemplates`."""
-    yield from _check_strategy_type(change, "updateStrategy", ("maxUnavailable", "partition"))
+    yield from _check_update_strategy_change(change, "updateStrategy", ("maxUnavailable", "partition"))
     for changed in _select_changed_fields(change, "spec"):
         field = str(changed.path[1]) if len(changed.path) > 1 else ""
         if field == "volumeClaimTemplates":
@@ -86,8 +86,11 @@ def _classify_pvc_template_change(change: Change, changed: FieldChange) -> str:
     )
 
 
-def _check_strategy_type(change: Change, field: str, defaulted: tuple[str, ...]) -> Iterator[Effect]:
-    """Report a switch away from RollingUpdate that conflicts with defaults stored by the API server."""
+def _check_update_strategy_change(change: Change, field: str, defaulted: tuple[str, ...]) -> Iterator[Effect]:
+    """Report a switch away from RollingUpdate that conflicts with defaults stored by the API server.
+
+    `field` is the spec field with the strategy, and `defaulted` lists the `rollingUpdate` keys that have defaults.
+    """
     old, new = (get_map(spec, field) for spec in _normalize_specs(change))
     if old.get("type") != "RollingUpdate" or new.get("type") == "RollingUpdate":
         return
@@ -111,7 +114,7 @@ def _check_pod_update(change: Change) -> Iterator[Effect]:
 
 
 def _check_service_update(change: Change) -> Iterator[Effect]:
-    """Report changes to a Service's cluster IP, primary IP family, load balancer class or health check port."""
+    """Report rejected changes to a Service's cluster IP, IP family, load balancer class or health check port."""
     old, new = _normalize_specs(change)
     types = old.get("type"), new.get("type")
     has_address = "ExternalName" not in types
@@ -183,7 +186,7 @@ def _check_crd_update(change: Change) -> Iterator[Effect]:
 _CHECKS_BY_KIND: Mapping[str, Callable[[Change], Iterator[Effect]]] = {
     "ConfigMap": _check_immutable_data,
     "CustomResourceDefinition": _check_crd_update,
-    "Deployment": lambda change: _check_strategy_type(change, "strategy", ("maxSurge", "maxUnavailable")),
+    "Deployment": lambda change: _check_update_strategy_change(change, "strategy", ("maxSurge", "maxUnavailable")),
     "PersistentVolumeClaim": _check_pvc_update,
     "Pod": _check_pod_update,
     "Secret": _check_immutable_data,

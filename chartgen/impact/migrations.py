@@ -18,10 +18,13 @@ from chartgen.values import tree
 
 @dataclass(frozen=True, slots=True)
 class EncryptionMode:
-    """An agent's encryption mode: whether it decrypts, encrypts, and rejects unencrypted messages."""
+    """How an agent handles encrypted and unencrypted messages."""
 
+    # whether the agent accepts encrypted messages
     decrypts: bool
+    # whether the agent encrypts outgoing messages
     encrypts: bool
+    # whether the agent rejects unencrypted messages
     rejects_plain: bool
 
     @property
@@ -94,7 +97,10 @@ def _has_default_deny(servers: Servers) -> bool:
 def _check_encryption(
     name: str, old: Servers, new: Servers, read: Callable[[AgentGroup, Servers], EncryptionMode]
 ) -> Iterator[Advice]:
-    """Report a changed encryption level, or new agents that cannot communicate. `read` returns an agent's mode."""
+    """Report a changed encryption level, or new server and client modes that are incompatible with each other.
+
+    `name` is the migration in `schema/_consul_changes.yaml`, and `read` returns the mode of a group of agents.
+    """
     before, after = ([read(agents, side) for agents in side.agents] for side in (old, new))
     if {*before} == {*after}:
         return
@@ -176,7 +182,7 @@ class _Migration:
         return (*before, Step(text, edits=edits), *after)
 
     def _iter_enabling_edits(self) -> Iterator[ValueEdit]:
-        """Yield edits that copy the keys for enabling or disabling the feature from the new values."""
+        """Yield edits that copy the new values of the keys that enable or disable the feature."""
         yield from (ValueEdit("copy", key) for key in self.definition["enabling_values"])
         for (role, config), option in product(self.configs.items(), self.definition["enabling_options"]):
             if _get_option(config, option) != _get_option(self._get_new_config(role), option):

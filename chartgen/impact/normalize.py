@@ -132,7 +132,7 @@ def _normalize_job(data: dict[str, Any]) -> None:
 
 
 def _normalize_service(data: dict[str, Any]) -> None:
-    """Add a Service's default traffic policy and target ports in place, and drop an unused affinity configuration."""
+    """Add a Service's default traffic policy and target ports in place, and drop an unused `sessionAffinityConfig`."""
     spec = _ensure_map(data, "spec")
     if spec.get("sessionAffinity") == "None":
         spec.pop("sessionAffinityConfig", None)

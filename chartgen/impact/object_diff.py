@@ -32,22 +32,23 @@ class ItemName(str):
 
 @dataclass(frozen=True, slots=True)
 class Cause:
-    """A value that causes a difference, such as `server.replicas`, with its source and location.
+    """A value, flag or patch that causes a difference."""
 
-    If the new side uses the default, the source is the one that set the value on the old side.
-    """
-
+    # the key of the value, such as `server.replicas`; empty for a flag or patch
     path: KeyPath
+    # a file and line, a flag, or "default"; taken from the old state if the new state uses the default
     set_by: str
     span: Span | None = None
 
 
 @dataclass(frozen=True, slots=True)
 class FieldChange:
-    """A field that differs between two objects. `old` or `new` is None if the field is missing there."""
+    """A field that differs between two versions of an object."""
 
     path: KeyPath
+    # None if the old object lacks the field
     old: Any
+    # None if the new object lacks the field
     new: Any
     weight: Significance = "meaning"
     causes: tuple[Cause, ...] = ()
@@ -71,20 +72,21 @@ class FieldChange:
 
 @dataclass(frozen=True, slots=True)
 class Change:
-    """An object that is added, removed or changed. `fields` are the fields that differ.
-
-    `causes` are the values that add or remove the object. `new_objects` are all objects of the new side, because
-    the effect of a change depends on which other objects use this one.
-    """
+    """An object that is added, removed or changed."""
 
     what: ChangeType
     kind: str
     namespace: str
     name: str
+    # None if the object is added
     old: Mapping[str, Any] | None
+    # None if the object is removed
     new: Mapping[str, Any] | None
+    # the fields that differ, if the object is changed
     fields: tuple[FieldChange, ...] = ()
+    # the values, flags or patches that add or remove the object
     causes: tuple[Cause, ...] = ()
+    # all objects of the new state, because the effect of a change depends on the objects that use this object
     new_objects: Sequence[Mapping[str, Any]] = field(default=(), repr=False, compare=False)
     # for commands, which must not contain a default release name or namespace
     placeholders: Placeholders = field(default=Placeholders(), repr=False, compare=False)
@@ -260,7 +262,7 @@ def _diff_named_items(kind: str, old: dict[str, Any], new: dict[str, Any], path:
 
 
 def _serialize_canonically(kind: str, item: Any, name: str) -> str:
-    """Serialize an item as JSON with sorted keys, also sorting the lists whose order is irrelevant."""
+    """Serialize a list item as JSON with sorted keys, and sort the nested lists whose order is irrelevant."""
 
     def sort_node(node: Any, name: str) -> Any:
         if isinstance(node, Mapping):

@@ -20,7 +20,10 @@ _Components = Mapping[str, FlatOptions]
 def check_option_changes(
     old: Objects, new: Objects, running: Servers | None, reported: Collection[str]
 ) -> Iterator[Advice]:
-    """Report changed options of Consul's components, skipping changes covered by the `reported` subjects."""
+    """Report added servers, removed client agents, and changed options of Consul's components.
+
+    `reported` holds the subjects of earlier advice. An option is skipped if that advice already covers it.
+    """
     before, after = read_component_options(old), read_component_options(new)
     if "server" in after and "server" not in before and before:
         yield create_advice("servers-added")
@@ -31,7 +34,7 @@ def check_option_changes(
         yield from _check_mesh_disabled(before, after, running)
         yield from _check_gossip_port(before["server"], after["server"], running)
     rules = {
-        f"{role} {option}": _find_option_rule(role, option) for role, option in _find_changed_options(before, after)
+        f"{role} {option}": _find_option_rule(role, option) for role, option in _iter_changed_options(before, after)
     }
     subjects = set(reported)
     for name in dict.fromkeys(rule["advice"] for rule in _list_option_rules() if "advice" in rule):
@@ -46,7 +49,7 @@ def check_option_changes(
             yield advice
 
 
-def _find_changed_options(before: _Components, after: _Components) -> Iterator[tuple[str, str]]:
+def _iter_changed_options(before: _Components, after: _Components) -> Iterator[tuple[str, str]]:
     """Yield the role and name of each option that changes in a component present before and after the upgrade."""
     for role in (role for role in before if role in after):
         for option in sorted(before[role].keys() | after[role].keys()):
@@ -90,7 +93,7 @@ def _check_mesh_disabled(before: _Components, after: _Components, running: Serve
 
 
 def _check_gossip_port(old: FlatOptions, new: FlatOptions, running: Servers) -> Iterator[Advice]:
-    """Report a change of the servers' gossip port, and whether restarted servers can rejoin the cluster."""
+    """Report a changed gossip port on the servers, and whether restarted servers can rejoin the cluster."""
     old_port, new_port = old[_GOSSIP_PORT], new[_GOSSIP_PORT]
     if old_port == new_port:
         return

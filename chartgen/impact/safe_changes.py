@@ -1,4 +1,4 @@
-"""Find what is not known to be safe in a change, by the table in `schema/_safe_changes.yaml`.
+"""Find the parts of a change that are not known to be safe, according to `schema/_safe_changes.yaml`.
 
 Everything that the table lists is removed from the old and the new object, and any remaining difference is unverified.
 Both objects are treated alike, so the result holds for the rollback too.
@@ -122,7 +122,7 @@ def _is_json_object(text: Any) -> bool:
 
 
 def _strip_patch_numbers_and_safe_flags(value: Any, path: _Path) -> Any:
-    """Remove the patch numbers of images, and the safe flags of a command."""
+    """Remove patch versions from image tags, and remove the flags that are safe to change from a command."""
     if path[-1] in ("command", "args") and isinstance(value, list):
         words = (_FLAG.sub(_drop_safe_flag, _PATCH_RELEASE.sub(r"\1\2", str(word))) for word in value)
         return [word for word in words if word]

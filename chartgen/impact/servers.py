@@ -28,11 +28,15 @@ NAMESPACE_FLAGS = (
 
 
 class AgentGroup(NamedTuple):
-    """The configuration of the servers or the client agents. `extra_config` holds only `<role>.extraConfig`."""
+    """The configuration shared by all servers or by all client agents."""
 
+    # "server" or "client"
     role: str
+    # the merged configuration files and `-hcl` options
     configuration: Mapping[str, Any]
+    # only the options from `<role>.extraConfig`
     extra_config: Mapping[str, Any]
+    # the gossip key or a reference to the key; "" if there is no key
     gossip_key: str
 
     @property
@@ -43,22 +47,23 @@ class AgentGroup(NamedTuple):
 
 
 class Servers(NamedTuple):
-    """The Consul servers of a Helm release.
+    """The Consul servers of a Helm release."""
 
-    `agents` holds the server configuration, followed by the client configuration if there are client agents.
-    `pvc_prefix` is the name of the servers' PVCs without the ordinal. `features`, such as "acls", determine which steps
-    and runbooks apply.
-    """
-
+    # the name of the StatefulSet
     name: str
     namespace: str
     replicas: int
     image: str
+    # the volume or Vault secret with the CA certificate, as a comparable string; "" if there is none
     ca_source: str
+    # the requested size of each PVC
     storage: str
     storage_class: str
+    # the name of the servers' PVCs without the ordinal
     pvc_prefix: str
+    # the server configuration, followed by the client configuration if there are client agents
     agents: tuple[AgentGroup, ...]
+    # the features that determine which steps and runbooks apply, such as "acls"
     features: frozenset[str]
     placeholders: Placeholders = Placeholders()
 
@@ -89,7 +94,7 @@ def read_servers(objects: Objects) -> Servers | None:
     ca_source = ca_source or find_vault_secret(data, "serverca.crt")
     replicas = spec.get("replicas")
     agents = tuple(
-        _read_agents(role, workload, objects) for role, workload in workloads.items() if workload is not None
+        _read_agent_group(role, workload, objects) for role, workload in workloads.items() if workload is not None
     )
     return Servers(
         name=name,
@@ -141,7 +146,7 @@ def read_namespace_flags(objects: Objects) -> dict[str, str] | None:
 
 
 def find_workload(objects: Objects, kind: str, component: str) -> Mapping[str, Any] | None:
-    """Return the first object with this kind and `component` label."""
+    """Return the first object with this kind and `component` label, or None."""
     for data in objects:
         if data.get("kind") == kind and get_map(get_map(data, "metadata"), "labels").get("component") == component:
             return data
@@ -149,13 +154,13 @@ def find_workload(objects: Objects, kind: str, component: str) -> Mapping[str, A
 
 
 def find_main_container(pod: Mapping[str, Any]) -> Mapping[str, Any]:
-    """Return the container that runs Consul, or an empty map."""
+    """Return the first container with "consul" in its name, or an empty map."""
     return next(
         (container for container in list_child_maps(pod, "containers") if "consul" in str(container.get("name"))), {}
     )
 
 
-def _read_agents(role: str, workload: Mapping[str, Any], objects: Objects) -> AgentGroup:
+def _read_agent_group(role: str, workload: Mapping[str, Any], objects: Objects) -> AgentGroup:
     """Read the configuration of a workload's agents: files in ConfigMaps, overridden by command-line options."""
     pod = get_pod_spec(workload)
     agent = find_main_container(pod)
@@ -175,7 +180,10 @@ def _read_agents(role: str, workload: Mapping[str, Any], objects: Objects) -> Ag
 
 
 def iter_config_files(pod: Mapping[str, Any], objects: Objects) -> Iterator[tuple[str, Mapping[str, Any]]]:
-    """Yield the name and content of each JSON file in a pod's ConfigMaps, in Consul's load order."""
+    """Yield the name and parsed content of each file in a pod's ConfigMaps, in Consul's load order.
+
+    A file that is not a JSON object yields an empty map. The snapshot agent's ConfigMap is skipped.
+    """
     config_maps = [data for data in objects if data.get("kind") == "ConfigMap"]
     files_by_config_map = {str(get_map(data, "metadata").get("name")): get_map(data, "data") for data in config_maps}
     names = [

@@ -24,10 +24,10 @@ _ECHO = re.compile(r"echo (?:\\[^$`]|[^\\$`<>])*(?:>& 2)?", re.DOTALL)
 
 
 def parse_shell_script(text: str) -> tuple[Command, ...] | str:
-    """Parse a script into commands, dropping what `echo` prints. Return the string itself if it cannot be parsed.
+    """Parse a script into comparable commands. Return the string itself if it cannot be parsed.
 
-    `echo "Starting"; exec consul agent -server -bind="$IP"  # a comment` becomes
-    `(("echo",), ("exec", "consul", "agent", '-bind="${IP}"', "-server"))`.
+    The arguments of an `echo` that only logs a message are dropped. For example, `echo "Starting"; exec consul agent
+    -server -bind="$IP"` becomes `(("echo",), ("exec", "consul", "agent", '-bind="${IP}"', "-server"))`.
     """
     try:
         tokens = _normalize_numeric_variables([*_tokenize_script(text)])

@@ -12,13 +12,13 @@ from chartgen.values import tree
 
 @dataclass(frozen=True, slots=True)
 class ValueEdit:
-    """A change to the running values. `copy` takes the value from the new values.
+    """A change to the values of the running release."""
 
-    `key` is dotted, and may continue into an agent's JSON configuration: `server.extraConfig.acl.default_policy`.
-    """
-
+    # "copy" takes the value from the new values
     action: Literal["set", "remove", "copy"]
+    # a dotted key, which may continue into an agent's JSON configuration: `server.extraConfig.acl.default_policy`
     key: str
+    # the value for "set"
     value: Any = None
 
     def __str__(self) -> str:
@@ -35,16 +35,16 @@ class ValueEdit:
 
 @dataclass(frozen=True, slots=True)
 class Step:
-    """One step of an upgrade procedure.
-
-    Its `commands` run first. A step with `edits` or a `consul` version then ends with an upgrade. A step with a
-    `runbook` delegates to that runbook, and its `edits` are the values to pass.
-    """
+    """One step of an upgrade procedure. A step with `edits` or a `consul` version ends with an upgrade."""
 
     text: str
+    # the shell commands to run first
     commands: tuple[str, ...] = ()
+    # the values to change, or to pass to the runbook
     edits: tuple[ValueEdit, ...] = ()
+    # the Consul version to upgrade to, or ""
     consul: str = ""
+    # the name of the runbook that performs this step, or ""
     runbook: str = ""
 
     def __str__(self) -> str:
@@ -55,22 +55,24 @@ class Step:
 
 @dataclass(frozen=True, slots=True)
 class Advice:
-    """A description of how an upgrade affects Consul, with the steps to apply the upgrade safely.
-
-    `about` is the subject, `source` is a documentation reference, and `label` overrides the default label of the
-    consequence. Advice about a Consul version sets `consul_version` and groups its steps by phase: `before` the
-    upgrade, `after` the upgrade, and before a `rollback`.
-    """
+    """A description of how an upgrade affects Consul, with the steps to apply the upgrade safely."""
 
     consequence: Consequence
+    # the subject, such as "Consul 2.0"
     about: str
     reason: str
     steps: tuple[Step, ...]
+    # a documentation reference
     source: str
+    # overrides the default label of the consequence
     label: str = ""
+    # set only for advice about one Consul version; the next three fields then group the steps by phase
     consul_version: str = ""
+    # the steps before the upgrade
     before: tuple[Step, ...] = ()
+    # the steps after the upgrade
     after: tuple[Step, ...] = ()
+    # the steps before a rollback
     rollback: tuple[Step, ...] = ()
     # true if the upgrade itself is safe, and only its rollback is not
     is_rollback_only: bool = False

@@ -1,4 +1,4 @@
-"""Advice for changes that no specific check explains, and that are not known to be safe."""
+"""Advice for changes that are not known to be safe and that no specific check covers."""
 
 import json
 import posixpath
@@ -52,7 +52,7 @@ def _is_load_balancer(data: Mapping[str, Any] | None) -> bool:
 
 
 def _collect_storage_fields(statefulset: Mapping[str, Any]) -> dict[str, Any]:
-    """Map a label to each StatefulSet field that determines which data a server starts with.
+    """Return the StatefulSet fields that determine which data a server starts with, keyed by their display names.
 
     PVC templates are omitted, because they are immutable.
     """

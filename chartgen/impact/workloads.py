@@ -36,13 +36,11 @@ def is_pod_template_changed(change: Change) -> bool:
 
 
 class ConfigConsumer(NamedTuple):
-    """A workload that reads a ConfigMap or Secret.
+    """A workload that reads a ConfigMap or Secret."""
 
-    `sees_updates` is true for a mounted volume, which Kubernetes updates. Environment variables and `subPath` mounts
-    are read only at pod start.
-    """
-
+    # the workload's kind and name, such as `StatefulSet/consul-server`
     title: str
+    # true for a mounted volume; environment variables and `subPath` mounts are read only at pod start
     sees_updates: bool
 
 
@@ -79,18 +77,18 @@ class WorkloadIndex:
 
     @cached_property
     def autoscalers(self) -> Mapping[str, str]:
-        """The title of each workload's HorizontalPodAutoscaler after the upgrade."""
+        """A map from each autoscaled workload's title to its HorizontalPodAutoscaler's title, after the upgrade."""
         return _index_autoscalers(self._new_objects)
 
     @cached_property
     def removed_autoscalers(self) -> Mapping[str, str]:
-        """The title of each workload's HorizontalPodAutoscaler, if the upgrade removes it."""
+        """Like `autoscalers`, but for the HorizontalPodAutoscalers that the upgrade removes."""
         return _index_autoscalers(as_map(change.old) for change in self._changes if change.what == "removed")
 
 
 def predict_workload_effects(change: Change, index: WorkloadIndex) -> Iterator[Effect]:
     """Yield the pod restarts, scaling and PVC retention changes that a changed workload causes."""
-    autoscaler = "" if _has_replicas(change.new) else index.autoscalers.get(change.title, "")
+    autoscaler = "" if _has_replica_count(change.new) else index.autoscalers.get(change.title, "")
     scaling = _predict_scaling(change, index, autoscaler)
     if is_pod_template_changed(change):
         yield _predict_pod_replacement(change, index, has_autoscaler=autoscaler != "")
@@ -118,7 +116,7 @@ def _describe_resumed_rollout(change: Change) -> str:
     """
     old, new = (get_map(normalize_object(as_map(data)), "spec") for data in (change.old, change.new))
     if change.kind != "StatefulSet":
-        is_resumed = _is_rollout_paused(old) and not _is_rollout_paused(new)
+        is_resumed = _is_rollout_paused_or_manual(old) and not _is_rollout_paused_or_manual(new)
         return "the rollout will resume and replace pods that still run an older revision" if is_resumed else ""
     held, still_held, kept = _get_held_ordinals(old), _get_held_ordinals(new), _get_pod_ordinals(new)
     ordinals = range(max(held.start, kept.start, still_held.stop), min(held.stop, kept.stop))
@@ -130,7 +128,8 @@ def _describe_resumed_rollout(change: Change) -> str:
     return f"the rollout will continue and replace pods {last} to {first} if they still run an older revision"
 
 
-def _is_rollout_paused(spec: Mapping[str, Any]) -> bool:
+def _is_rollout_paused_or_manual(spec: Mapping[str, Any]) -> bool:
+    """Return whether a workload is paused or uses the OnDelete strategy, so that its pods are not replaced."""
     return spec.get("paused") is True or get_map(spec, "updateStrategy").get("type") == "OnDelete"
 
 
@@ -143,7 +142,7 @@ def _get_pod_ordinals(spec: Mapping[str, Any]) -> range:
 def _get_held_ordinals(spec: Mapping[str, Any]) -> range:
     """Return the ordinals of the pods that a StatefulSet's controller does not update."""
     ordinals = _get_pod_ordinals(spec)
-    if _is_rollout_paused(spec):
+    if _is_rollout_paused_or_manual(spec):
         return ordinals
     partition = _coerce_int(get_map(get_map(spec, "updateStrategy"), "rollingUpdate").get("partition"))
     return range(ordinals.start, min(ordinals.stop, partition))
@@ -222,7 +221,7 @@ def _predict_scaling(change: Change, index: WorkloadIndex, autoscaler: str) -> E
         return create_effect(name, change, _REPLICAS, autoscaler=autoscaler, count=old_replicas)
     spec = get_map(normalize_object(as_map(change.new)), "spec")
     old, new = get_map(normalize_object(as_map(change.old)), "spec").get("replicas"), spec.get("replicas")
-    if not _has_replicas(change.old) and change.title in index.removed_autoscalers:
+    if not _has_replica_count(change.old) and change.title in index.removed_autoscalers:
         return Effect("reloads", f"the replica count will be set to {new}", path=_REPLICAS)
     if not isinstance(old, int) or not isinstance(new, int) or old == new:
         return None
@@ -239,7 +238,7 @@ def _predict_scaling(change: Change, index: WorkloadIndex, autoscaler: str) -> E
     return create_effect("scale-down-deletes-pvcs", change, _REPLICAS, stopping=stopping)
 
 
-def _has_replicas(workload: Mapping[str, Any] | None) -> bool:
+def _has_replica_count(workload: Mapping[str, Any] | None) -> bool:
     return get_map(workload, "spec").get("replicas") is not None
 
 
@@ -277,7 +276,7 @@ def predict_config_effect(change: Change, index: WorkloadIndex) -> Effect:
 
 
 def _map_config_references(workload: Mapping[str, Any]) -> dict[str, bool]:
-    """Map the title of each ConfigMap and Secret used by a workload to whether running pods see updates."""
+    """Map the title of each ConfigMap and Secret that a workload uses to True if running pods see its updates."""
     spec = get_pod_spec(workload)
     containers = [*list_child_maps(spec, "containers"), *list_child_maps(spec, "initContainers")]
     mounts = [mount for container in containers for mount in list_child_maps(container, "volumeMounts")]

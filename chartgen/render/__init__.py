@@ -27,27 +27,25 @@ _CACHE = TemplateCache()
 
 
 class RenderResult(NamedTuple):
-    """The rendered objects and text files of a chart, and the Secrets that the release creates at run time.
-
-    `secrets` are the names of the Secrets that the release's own jobs and controllers create. `text_files` are the
-    files in the chart's `templates/` that are not objects, such as NOTES.txt (path → text).
-    """
+    """The result of rendering a chart's templates."""
 
     documents: tuple[Document, ...]
+    # the names of the Secrets that the release's Jobs and controllers create at run time
     secrets: frozenset[str]
+    # the content of each file in `templates/` that has no objects, such as NOTES.txt, by path
     text_files: Mapping[str, str]
 
 
 class ComponentConditions(NamedTuple):
-    """The results of the expressions in the `component.yaml` files.
+    """The results of the expressions in the `component.yaml` files."""
 
-    By component: whether it is enabled (`enabled`), the values that its expressions read, and the name suffixes of the
-    Secrets that its programs create. By condition: whether it is true (`results`).
-    """
-
+    # whether each component is enabled
     enabled: Mapping[str, bool]
+    # the value paths that each expression read, by component name or `components.format_condition_key`
     reads: Mapping[str, frozenset[KeyPath]]
+    # the name suffixes of the Secrets that each component creates at run time
     secrets: Mapping[str, Sequence[str]]
+    # whether each named condition is true
     results: Mapping[str, bool]
 
 
@@ -164,7 +162,7 @@ def _select_crds(conditions: ComponentConditions, facts: Facts) -> list[crds.Crd
 def _render_documents(
     template: TemplateFile, variables: Mapping[str, Any], reads: ReadTracker, earlier_reads: frozenset[KeyPath]
 ) -> tuple[Document, ...]:
-    """Render a template into documents. `earlier_reads` are additional value paths that they depend on."""
+    """Render a template into documents. `earlier_reads` is added to the `reads` of each document."""
     text, read_paths = reads.track_reads(partial(variables["script"], template.source))
     documents = []
     for manifest in _SEPARATOR.split(text):

@@ -81,18 +81,18 @@ def _find_latest_mtime() -> int:
     """Return the latest modification time of the templates and of the code that compiles them."""
     return max(
         Path(jinja2.__file__).stat().st_mtime_ns,
-        _find_latest_mtime_in(Path(__file__).parent),
-        _find_latest_mtime_in(bundled_paths.TEMPLATES),
+        _find_latest_tree_mtime(Path(__file__).parent),
+        _find_latest_tree_mtime(bundled_paths.TEMPLATES),
     )
 
 
-def _find_latest_mtime_in(directory: Path | str) -> int:
+def _find_latest_tree_mtime(directory: Path | str) -> int:
     # with pathlib, this would take longer than loading the templates
     mtime = os.stat(directory).st_mtime_ns  # noqa: PTH116
     with os.scandir(directory) as entries:
         for entry in entries:
             if entry.name != "__pycache__":
-                mtime = max(mtime, _find_latest_mtime_in(entry.path) if entry.is_dir() else entry.stat().st_mtime_ns)
+                mtime = max(mtime, _find_latest_tree_mtime(entry.path) if entry.is_dir() else entry.stat().st_mtime_ns)
     return mtime
 
 

@@ -20,25 +20,26 @@ _DECLARATION = "component.yaml"
 
 
 class TemplateFile(NamedTuple):
-    """A Jinja file, and the path of the file that it produces in the chart's `templates/`."""
+    """A Jinja template and the chart file that it produces."""
 
+    # the path in chartgen's `templates/`
     source: str
+    # the path in the chart's `templates/`
     output: str
 
 
 class Component(NamedTuple):
-    """A directory of templates with its `component.yaml`.
-
-    `when`, `secrets` and `conditions` are Jinja expressions: whether the component is enabled, the Secrets that its
-    programs create, and conditions for parts of it. `dangling` lists references to objects that do not exist, as (chart
-    file, object).
-    """
+    """A directory of templates with its `component.yaml`."""
 
     name: str
+    # a Jinja expression for whether the component is enabled
     when: str
     templates: tuple[TemplateFile, ...]
+    # a Jinja expression for the name suffixes of the Secrets that the component creates at run time
     secrets: str
+    # named Jinja expressions that enable individual objects, such as CRDs
     conditions: Mapping[str, str]
+    # known references to objects that do not exist, as (chart file, object) pairs
     dangling: tuple[tuple[str, str], ...]
 
 

@@ -133,7 +133,10 @@ def _parse_image_tag(image: str) -> str:
 
 
 def _get_control_plane_version(image: object) -> str:
-    """Return the version in an image's tag if it is a patch release of the target version, else the default version."""
+    """Return the control plane version in an image's tag, or the default control plane version.
+
+    The tag is used only if it has the same major and minor version as the default.
+    """
     default = consul_versions.get_current_version().control_plane
     minor = re.escape(default.rpartition(".")[0])
     tag = re.fullmatch(rf"({minor}\.\d+)(-.*)?", _parse_image_tag(str(image)))

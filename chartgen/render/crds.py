@@ -25,16 +25,17 @@ LABELS_LINE = "  labels: @LABELS@"
 
 
 class CrdFile(NamedTuple):
-    """An expanded CRD: its output file, its YAML text and the labels that it adds to the chart's.
+    """A pregenerated CRD."""
 
-    `when` names one of the conditions in `templates/crds/component.yaml`.
-    """
-
+    # the file name in the chart's `templates/`
     file: str
     name: str
     kind: str
+    # the name of a condition in `templates/crds/component.yaml`
     when: str
+    # the YAML text, which may have `@LABELS@` in place of the labels
     text: str
+    # the labels to add to the chart's standard labels
     labels: Mapping[str, str]
 
 

@@ -24,9 +24,10 @@ ExpressionEvaluator: TypeAlias = Callable[[Expression], Any]
 
 
 class ChangedField(NamedTuple):
-    """A field that a patch or a flag changed. `changed_by` names the flag, or the file and line of the patch."""
+    """A field that a patch or a flag changed."""
 
     path: KeyPath
+    # the flag, or the file and line of the patch
     changed_by: str
     span: Span | None = None
 
@@ -41,24 +42,28 @@ class BaselineObject(NamedTuple):
 
 @dataclass(frozen=True, eq=False, slots=True)
 class Document:
-    """A Kubernetes object in a chart, with its template file and its Helm condition (`only_if`, or "").
+    """A Kubernetes object in a chart.
 
-    `head` is the whole object, except for CRDs: they have a pregenerated `text`, and their `head` has only the kind and
-    metadata. `reads` are the paths of the values that the template read, and `changed_fields` the fields that patches
-    and flags changed. `template_data` is the object as the chart contains it, if it has install-time values.
-    `field_spans` has the source location of each field of an extra manifest from a patches file.
-
-    Documents are never modified, so functions can cache results for them.
+    Documents are never modified, so functions can cache results for each document.
     """
 
+    # the whole object; if `text` is set, only the apiVersion, kind and metadata
     head: dict[str, Any]
+    # the file in the chart's `templates/` that contains the object
     template: str
+    # the Helm condition under which the object is rendered, or ""
     only_if: str = ""
+    # the pregenerated YAML of a CRD, or ""
     text: str = ""
+    # the paths of the values that the template read
     reads: frozenset[KeyPath] = frozenset()
+    # the fields that patches and flags changed
     changed_fields: tuple[ChangedField, ...] = ()
+    # the equivalent live object whose formatting the chart preserves
     baseline: BaselineObject | None = None
+    # the object with placeholders for its install-time values, if it has any
     template_data: dict[str, Any] | None = None
+    # the location of each field, for an extra manifest from a patch file
     field_spans: Mapping[KeyPath, Span] | None = None
 
     @property
@@ -160,7 +165,7 @@ def format_as_template(document: Document) -> str:
 
 
 def _protect_trailing_newline(text: str, data: Any) -> str:
-    """Append a comment if the last string ends with a newline, because Helm strips the end of a document."""
+    """Append a comment if the last value is a string that ends with a newline, which Helm would otherwise strip."""
     while isinstance(data, (dict, list)) and data:
         data = next(reversed(data.values())) if isinstance(data, dict) else data[-1]
     return text + "# end\n" if isinstance(data, str) and data.endswith("\n") else text

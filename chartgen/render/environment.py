@@ -76,7 +76,7 @@ class _IndentExtension(Extension):
 
 
 class ValuesEnvironment(jinja2.Environment):
-    """A Jinja environment in which `a.b` is the entry `b` of a map, even if maps have a method with this name."""
+    """A Jinja environment in which `a.b` reads the key `b` of a map, even if `b` is also a method name."""
 
     code_generator_class = _OperatorCodeGenerator
     concatenate = staticmethod(concatenate_strings)

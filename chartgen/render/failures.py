@@ -1,4 +1,4 @@
-"""Findings for values that templates cannot write and for templates that fail."""
+"""Findings for template failures, and for values that cannot be written to a manifest."""
 
 import pathlib
 import re
@@ -20,7 +20,7 @@ def check_name_overrides(view: Mapping[str, Any]) -> Iterator[Finding]:
         name = (view["global"] if len(path) > 1 else view).get(path[-1])
         if isinstance(name, str) and re.fullmatch(r"[A-Za-z0-9._-]*", name) is None:
             message, expected = (
-                "invalid characters in a Kubernetes object name",
+                "name contains characters that are invalid in Kubernetes object names",
                 'letters, digits, "-" and "."',
             )
             yield Finding(

@@ -58,10 +58,11 @@ _LIST_MERGE_KEYS = {"tolerations": "", "env": "name", "volumes": "name", "volume
 
 
 class _PodOption(NamedTuple):
-    """A value from `pods` for one workload. With `takes_precedence`, it overrides the value in the pod template."""
+    """A value under `pods` that applies to one workload."""
 
     path: KeyPath
     value: Any
+    # whether the value overrides the pod template instead of only filling in missing fields
     takes_precedence: bool
 
     @property
@@ -98,7 +99,7 @@ def merge_api_gateway_value(name: str, class_value: Any, pods: Mapping[str, Any]
     """
     for option in _iter_pod_options(pods or {}, API_GATEWAY):
         if option.name == name:
-            class_value = _merge_option(
+            class_value = _merge_pod_option(
                 option,
                 yaml12.parse_yaml(class_value) if isinstance(class_value, str) and class_value else class_value or None,
             )
@@ -146,10 +147,10 @@ def _apply_options_to_document(document: Document, pods: Mapping[str, Any]) -> D
     for option in options:
         _validate_option_type(option)
         if option.name == "labels":
-            _validate_labels(option, document)
+            _reject_selector_label_overrides(option, document)
         for path in _iter_target_fields(option.name, tree.get_value(data, pod_path)):
             current = tree.get_value(data, (*pod_path, *path))
-            data = tree.replace_value(data, (*pod_path, *path), _merge_option(option, current))
+            data = tree.replace_value(data, (*pod_path, *path), _merge_pod_option(option, current))
     return replace(document, head=drop_nulls(data), reads=reads.union(option.path for option in options))
 
 
@@ -164,7 +165,7 @@ def _iter_target_fields(name: str, template: Mapping[str, Any]) -> Iterator[KeyP
             yield ("spec", containers, index, _CONTAINER_FIELDS[name])
 
 
-def _merge_option(option: _PodOption, current: Any) -> Any:
+def _merge_pod_option(option: _PodOption, current: Any) -> Any:
     """Merge a `pods` value into a field's `current` value."""
     value = option.value
     if current is None:
@@ -200,14 +201,14 @@ def _merge_list_items(option: _PodOption, current: list[Any]) -> list[Any]:
 
 
 def _validate_option_type(option: _PodOption) -> None:
-    """Raise `Rejected` if a `pods` value must be a map or list but is not. Lenient validation allows such values."""
+    """Raise `Rejected` if `labels` is not a map or a mergeable list is not a list, which `--lenient` lets through."""
     if option.name == "labels" and not isinstance(option.value, Mapping):
         raise option.build_error(f"{format_path(option.path)} is not a map", "write one `name: value` entry per label")
     if option.name in _LIST_MERGE_KEYS and not isinstance(option.value, list):
         raise option.build_error(f"{format_path(option.path)} is not a list", "start each entry with `- `")
 
 
-def _validate_labels(option: _PodOption, document: Document) -> None:
+def _reject_selector_label_overrides(option: _PodOption, document: Document) -> None:
     """Raise `Rejected` if a `pods` value overrides a selector label."""
     selector = tree.get_value(document.head, ("spec", "selector", "matchLabels")) or {}
     for name in option.value:

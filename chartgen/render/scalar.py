@@ -12,7 +12,7 @@ _SAFE_WORD = re.compile(r"[A-Za-z0-9_@%+=:,./\ufdd0\ufdd1-]+")
 
 
 class Markup(str):
-    """A string that templates output unchanged, like Jinja's Markup."""
+    """A string that is rendered verbatim, without quoting or escaping, like Jinja's `Markup`."""
 
     __slots__ = ()
 
@@ -21,12 +21,12 @@ class Markup(str):
 
 
 def is_markup(value: Any) -> bool:
-    """Return whether templates output a value unchanged."""
+    """Return whether a value is rendered verbatim, without quoting or escaping."""
     return hasattr(value, "__html__")
 
 
 class UnwritableValueError(ValueError):
-    """Raised when a template cannot safely write a value. `text` is that value."""
+    """Raised when a template cannot safely write a value. `text` is the rejected value."""
 
     def __init__(self, message: str, text: str = "") -> None:
         super().__init__(message)

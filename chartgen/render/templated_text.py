@@ -79,7 +79,7 @@ def _parse_with_placeholders(text: str | None) -> Any:
         if PLACEHOLDER.fullmatch(text):
             # unquoted, as the user wrote it: its type depends on the value that Helm inserts
             return make_placeholder(decode_placeholder(text).text, plain=True)
-        if _can_be_non_string(text):
+        if _can_resolve_to_non_string(text):
             raise _UnknownTypeError
         return text
 
@@ -93,7 +93,7 @@ def _parse_with_placeholders(text: str | None) -> Any:
         return _UNKNOWN
 
 
-def _can_be_non_string(text: str) -> bool:
+def _can_resolve_to_non_string(text: str) -> bool:
     """Return whether a scalar could be a number, a boolean or null once Helm has replaced its placeholders."""
     # the parts between the placeholders; `split` also returns their expressions
     literals = PLACEHOLDER.split(text)[::2]

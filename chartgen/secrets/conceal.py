@@ -33,7 +33,7 @@ def has_unpublishable_value(data: Any, keys: KeyPath) -> bool:
 
 
 def redact_free_form_line(line: str, keys: KeyPath) -> str:
-    """Replace the value in a line of free-form text with its length, unless it is known to be harmless."""
+    """Replace the value in a line of free-form text with its length, unless the value is known to be harmless."""
     match = _LINE.match(line)
     if match is None:
         return line

@@ -81,7 +81,7 @@ def _find_secrets_by_line(text: str) -> Iterator[tuple[str, Secret]]:
 
 
 def _find_misplaced_secrets(finding: Finding, data: Any) -> Iterator[Secret]:
-    """Yield the values under a misspelled key that would be secrets under the intended key."""
+    """Yield the values under a misspelled key that would be secret if the key were spelled correctly."""
     if not finding.meant or not finding.path:
         return
     *parents, key = finding.path

@@ -1,4 +1,4 @@
-"""The one definition of what is secret: by the name of a value, or by its content.
+"""Decide whether a value is secret, based on its name or its content.
 
 Patterns are strings that `re` compiles on first use, because most runs never get past `can_contain_secret`.
 """

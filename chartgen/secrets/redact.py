@@ -31,14 +31,14 @@ def redact_text(text: str) -> str:
 
 
 def redact_quoted_arguments(message: str, words: Iterable[str]) -> str:
-    """Redact the secrets in each of `words`, such as command-line arguments, wherever the message quotes them."""
+    """Redact the secrets in any of `words`, such as command-line arguments, that appear in a message."""
     for word in words:
         message = message.replace(word, redact_text(word)).replace(repr(word), repr(redact_text(word)))
     return message
 
 
 def redact_lines(text: str) -> str:
-    """Return the text of a file without its secrets, preserving line numbers."""
+    """Return the text of a file with its secrets redacted, preserving line numbers."""
     return str(_replace_secrets(text, find_secrets(text), _format_redacted_lines))
 
 

@@ -32,11 +32,14 @@ _MAX_PARENTS = 16
 
 
 class Secret(NamedTuple):
-    """A secret in the scalar at `path`. It begins at the offset `start`; `name` is its key or a description."""
+    """A secret found in a scalar. The secret may be the whole scalar or a substring."""
 
+    # the path of the scalar
     path: KeyPath
+    # the secret's key, or a description such as "a private key"
     name: str
     text: str
+    # the offset of `text` in the scalar
     start: int = 0
 
     @property
@@ -53,9 +56,9 @@ def find_secrets(data: Any, keys: KeyPath = ()) -> Iterator[Secret]:
 
 
 def get_entry_names(parent: Any, key: str | int) -> tuple[str, ...]:
-    """Return the names used to decide whether `parent[key]` is secret.
+    """Return the names that determine whether `parent[key]` is secret.
 
-    The name may come from a neighbor: the `name` of an environment variable, or the flag before a list item.
+    A name may come from a sibling: the `name` of an environment variable, or the flag before a list item.
     """
     if isinstance(parent, list) and isinstance(key, int):
         previous = parent[key - 1] if 0 < key <= len(parent) else None
@@ -85,7 +88,7 @@ def _walk_secrets(node: Any, path: KeyPath, keys: tuple[str, ...]) -> Iterator[S
 
 
 def _scan_json(text: str, keys: tuple[str, ...]) -> Iterator[tuple[int, int, str]]:
-    """Yield the start, end and name of each secret in a JSON object, found by parsing the JSON as the rules do."""
+    """Yield the start, end and name of each secret in a string that parses as a JSON object."""
     try:
         secrets = [*_walk_secrets(json.loads(text), (), keys)] if text.lstrip().startswith("{") else []
     except (ValueError, RecursionError):

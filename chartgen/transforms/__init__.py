@@ -13,14 +13,12 @@ from chartgen.transforms.patching import RemovedObject
 
 
 class Baseline(NamedTuple):
-    """The objects of a release as they run in a cluster, or as a file describes them.
-
-    `is_complete` is false if these are only the objects that an earlier build kept.
-    """
+    """The objects of a Helm release, read from a cluster or a file."""
 
     release: str
     namespace: str
     objects: tuple[Mapping[str, Any], ...]
+    # false if `objects` holds only the objects whose formatting an earlier build preserved
     is_complete: bool = True
 
     @property
@@ -48,33 +46,32 @@ class Transforms(NamedTuple):
 
 
 class KeptBaseline(NamedTuple):
-    """The baseline objects whose formatting a chart preserves.
-
-    `objects` are the objects that later builds need, and `sha256` is their order-independent digest. `total` is the
-    number of objects in the chart that keep the baseline's formatting.
-    """
+    """The baseline objects whose formatting a chart preserves."""
 
     release: str
     namespace: str
+    # the preserved objects, and the equivalent ConfigMaps that they reference
     objects: tuple[Mapping[str, Any], ...]
+    # an order-independent digest of `objects`
     sha256: str
+    # the number of preserved objects, not counting the referenced ConfigMaps
     total: int
 
 
 class TransformResult(NamedTuple):
-    """The result of the transforms.
+    """A record of what the transforms changed in a chart."""
 
-    It holds the renamed images (old name → new name), the removed objects, the contents of the patch files, the part of
-    the baseline that the chart keeps, and the baseline itself.
-    """
-
+    # the new name of each renamed image, by its old name
     renamed: Mapping[str, str] = {}
+    # the objects that patches deleted
     removed: tuple[RemovedObject, ...] = ()
+    # the content of each patch file
     patches: tuple[str, ...] = ()
+    # the baseline objects whose formatting the chart preserves
     kept: KeptBaseline | None = None
     baseline: Baseline | None = None
 
     @property
     def flags(self) -> tuple[str, ...]:
-        """The `chartgen build` flags that depend on the rendered objects."""
+        """The `--baseline` flag with the digest of the preserved objects, or () if `kept` is None."""
         return ("--baseline", f"sha256:{self.kept.sha256}") if self.kept is not None else ()

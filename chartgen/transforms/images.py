@@ -31,24 +31,23 @@ _ImageKey = tuple[str, str, str]
 
 
 class DigestsFile(NamedTuple):
-    """A digests file. `entries` maps an image (registry, repository, tag) to its digest and its key in the file."""
+    """A parsed `--digests` file."""
 
     source: Source
+    # for each image (registry, repository, tag), its digest and its key in the file
     entries: Mapping[_ImageKey, tuple[str, str]]
     # the digest of the file itself
     sha256: str
 
 
 class ImageRewrite(NamedTuple):
-    """The options for renaming images: a mirror, digests, or both.
-
-    When a chart is recompiled from its archive, `known` maps old names to new ones, and `known_flags` holds the flags
-    that produced them.
-    """
+    """The options for renaming images: a mirror, digests, or both."""
 
     mirror: str = ""
     digests: DigestsFile | None = None
+    # when a chart is recompiled, the new name that the original build gave each image, by old name
     known: Mapping[str, str] = {}
+    # the flags of that build that produced `known`
     known_flags: tuple[str, ...] = ()
 
     @property
@@ -59,9 +58,10 @@ class ImageRewrite(NamedTuple):
 
 
 class ImageRewriteResult(NamedTuple):
-    """The documents with renamed images, a map from old names to new ones, and the findings."""
+    """The result of renaming the images in a chart's objects."""
 
     documents: tuple[Document, ...]
+    # the new name of each renamed image, by its old name
     names: Mapping[str, str]
     findings: tuple[Finding, ...]
 
@@ -114,7 +114,7 @@ def read_digests(path: str) -> DigestsFile:
 
 
 class _ImageRenamer:
-    """Computes the mirrored and pinned name of each image, and records the original names."""
+    """A helper that computes the mirrored and pinned name of each image, and records the original names."""
 
     def __init__(self, renaming: ImageRewrite) -> None:
         self.renaming = renaming
@@ -134,7 +134,10 @@ class _ImageRenamer:
         return str(parts._replace(registry=registry, repository=mirror_repository))
 
     def apply_digest(self, image: str, original: str) -> str:
-        """Return the image with its digest. The digests file may list it under its `original` or its mirrored name."""
+        """Return the image pinned to its digest, or unchanged if it is already pinned or not in the digests file.
+
+        The digests file may list the image under its `original` name or its mirrored name.
+        """
         parts, entry = parse_image_reference(image), self.find_digest(original, image)
         return str(parts._replace(digest=entry[0])) if parts and entry and not parts.digest else image
 
@@ -149,7 +152,7 @@ class _ImageRenamer:
         return next(filter(None, known), None)
 
     def locate_digest(self, image: str) -> Span | None:
-        """Return the location of an image in the digests file."""
+        """Return the location of an image in the digests file, or None if the image is not listed."""
         entry, digests = self.find_digest(image, self.apply_mirror(image)), self.renaming.digests
         return digests.source.spans[(entry[1],)] if entry and digests else None
 
@@ -237,7 +240,7 @@ def _attribute_rename(renamer: _ImageRenamer, old: str, new: str) -> tuple[str, 
         return format_rewrite_flags(old, new, renaming.known_flags), None
     if span := renamer.locate_digest(old):
         return f"{span.source}:{span.line}", span
-    return (f"--mirror {renaming.mirror}" if renaming.mirror else "the chart's own names", None)
+    return (f"--mirror {renaming.mirror}" if renaming.mirror else "image names recorded in the chart", None)
 
 
 def format_rewrite_flags(old: str, new: str, flags: Sequence[str]) -> str:
@@ -266,7 +269,7 @@ def _check_renamed_images(
         old = sorted(renamer.original_names.get(image, ()))
         original = old[0] if old else image
         value_path = next(
-            (value_path for name in (*old, image) if (value_path := _find_value_path(name, user_sources))), ()
+            (value_path for name in (*old, image) if (value_path := _find_image_value_path(name, user_sources))), ()
         )
         spans = values.find_value_spans(value_path, user_sources) if value_path else ()
         if PLACEHOLDER_START in image:
@@ -302,7 +305,7 @@ def _check_renamed_images(
             )
 
 
-def _find_value_path(image: str, sources: Sequence[Source]) -> KeyPath:
+def _find_image_value_path(image: str, sources: Sequence[Source]) -> KeyPath:
     """Return the path of the user's value that specifies an image, or () if there is none."""
     return next((use.path for use in images.find_images(values.merge_sources(sources)) if use.image == image), ())
 

@@ -29,16 +29,17 @@ _SERVER_SET_FIELDS = ("resourceVersion", "uid")
 
 
 class Patch(NamedTuple):
-    """A patch for the objects that match a kind and a name, which may contain `*`.
-
-    `body` is a partial object to merge, or a list of JSON patch operations. `path` is the patch's location in `source`.
-    """
+    """A strategic merge patch or JSON patch for the objects that match a kind and a name."""
 
     kind: str
+    # may contain `*`
     name: str
+    # None matches any namespace
     namespace: str | None
+    # a partial object to merge or, if `is_json` is true, a list of JSON patch operations
     body: Any
     is_json: bool
+    # the location of the patch in `source`
     path: KeyPath
     source: Source
 
@@ -50,17 +51,20 @@ class Patch(NamedTuple):
 
 
 class PatchFile(NamedTuple):
-    """A patch file: its patches, its content, and the extra manifests that it adds to the chart."""
+    """A parsed `--patches` file."""
 
     patches: tuple[Patch, ...]
+    # the content of the file
     text: str
+    # the digest of `text`
     sha256: str
+    # the extra manifests that the file adds to the chart
     objects: tuple[Document, ...] = ()
     source: Source = Source("", {})
 
 
 def read_patch_file(path: str) -> PatchFile:
-    """Read a file with the lists `patches` and `objects`. Raise `Rejected` with all errors in it."""
+    """Read a file with a `patches` list, an `objects` list, or both. Raise `Rejected` with all of its errors."""
     data = files.read_input(path)
     return parse_patch_file(source.read_text(data, path), files.decode_text(data, path).removeprefix("\ufeff"))
 
@@ -83,7 +87,9 @@ def parse_patch_file(parsed: Source, text: str) -> PatchFile:
     if errors:
         raise Rejected(redact_findings(errors, [text], [parsed.data]))
     patches = tuple(_create_patch(parsed, (_PATCHES, index)) for index in range(len(parsed.data.get(_PATCHES, ()))))
-    objects = tuple(_create_document(parsed, (_OBJECTS, index)) for index in range(len(parsed.data.get(_OBJECTS, ()))))
+    objects = tuple(
+        _create_extra_manifest(parsed, (_OBJECTS, index)) for index in range(len(parsed.data.get(_OBJECTS, ())))
+    )
     return PatchFile(patches, text, hashlib.sha256(text.encode()).hexdigest(), objects, parsed)
 
 
@@ -107,7 +113,7 @@ def _validate_section(
 
 
 def _validate_object(parsed: Source, path: KeyPath, entry: Any) -> Iterator[Finding]:
-    for field_path, message, expected in _find_object_errors(entry):
+    for field_path, message, expected in _iter_object_errors(entry):
         yield create_input_error(parsed, (*path, *field_path), message, "bad-object", expected=expected)
 
 
@@ -179,7 +185,7 @@ def _validate_operations(parsed: Source, path: KeyPath, operations: list[Any]) -
 # ---------------------------------------------------------------- objects
 
 
-def _find_object_errors(entry: Any) -> Iterator[tuple[KeyPath, str, str]]:
+def _iter_object_errors(entry: Any) -> Iterator[tuple[KeyPath, str, str]]:
     """Yield the path, message and expected value for each reason why an entry is not a valid object."""
     if not isinstance(entry, dict):
         yield (), "an object must be a map", _OBJECT_EXAMPLE
@@ -190,7 +196,7 @@ def _find_object_errors(entry: Any) -> Iterator[tuple[KeyPath, str, str]]:
     if str(entry.get("kind")).endswith("List") and "items" in entry:
         yield ("kind",), "List objects are not supported", f"each item listed separately under {_OBJECTS}"
         return
-    yield from _find_kind_errors(str(entry.get("apiVersion")), str(entry.get("kind")))
+    yield from _iter_kind_errors(str(entry.get("apiVersion")), str(entry.get("kind")))
     metadata = get_map(entry, "metadata")
     if not isinstance(metadata.get("name"), str) or not metadata["name"]:
         is_other_type = metadata.get("name") not in (None, "")
@@ -210,7 +216,7 @@ def _find_object_errors(entry: Any) -> Iterator[tuple[KeyPath, str, str]]:
             yield ("metadata", key), f"metadata.{key} must not be set on a new object", expected
 
 
-def _find_kind_errors(api_version: str, kind: str) -> Iterator[tuple[KeyPath, str, str]]:
+def _iter_kind_errors(api_version: str, kind: str) -> Iterator[tuple[KeyPath, str, str]]:
     """Yield an error for an unknown kind in a built-in API version, or a built-in kind with a wrong API version."""
     known = fields.index_built_in_kinds()
     if kind in known.get(api_version, ()) or has_placeholder(api_version) or has_placeholder(kind):
@@ -229,7 +235,7 @@ def _find_kind_errors(api_version: str, kind: str) -> Iterator[tuple[KeyPath, st
         yield ("apiVersion",), f"unknown apiVersion {api_version}", elsewhere
 
 
-def _create_document(parsed: Source, path: KeyPath) -> Document:
+def _create_extra_manifest(parsed: Source, path: KeyPath) -> Document:
     """Create the document for the extra manifest at a path in a patch file."""
     data = parsed.data[path[0]][path[1]]
     spans = {key_path[len(path) :]: span for key_path, span in parsed.spans.items() if key_path[: len(path)] == path}

@@ -38,15 +38,17 @@ _IDENTITY: tuple[KeyPath, ...] = (("apiVersion",), ("kind",), ("metadata", "name
 
 
 class RemovedObject(NamedTuple):
-    """An object deleted by a patch, with its index among all objects and the location of the patch (`mark`)."""
+    """An object that a patch deleted."""
 
+    # the object's index among all objects before patching
     position: int
     document: Document
+    # the location of the patch
     mark: ChangedField
 
 
 class PatchResult(NamedTuple):
-    """The patched objects, the deleted ones, and the errors in the patches."""
+    """The objects after patching, the objects that patches deleted, and the errors in the patches."""
 
     documents: tuple[Document, ...]
     removed: tuple[RemovedObject, ...]
@@ -150,7 +152,7 @@ def _apply_patch(patch: Patch, body: Any, document: Document, origins: Origins) 
     if not isinstance(patched, dict) or any(
         tree.get_value(patched, path) != tree.get_value(document.data, path) for path in _IDENTITY
     ):
-        message = f"a patch cannot change the kind or name of {name}"
+        message = f"a patch cannot change the apiVersion, kind, name or namespace of {name}"
         expected = "the same apiVersion, kind, name and namespace"
         raise Rejected([Finding("patch-renames", message, spans=(patch.locate(),), expected=expected)])
     return patched
@@ -163,20 +165,20 @@ def _map_changed_fields(old: Any, new: Any, origins: Origins) -> dict[KeyPath, K
         for start, patch_path in origins
         # the contents of a newly added node are attributed to that node
         if not start or tree.get_value(old, start[:-1]) is not None
-        for path in _diff_paths(tree.get_value(old, start), tree.get_value(new, start), start)
+        for path in _iter_differing_paths(tree.get_value(old, start), tree.get_value(new, start), start)
     }
 
 
-def _diff_paths(old: Any, new: Any, path: KeyPath) -> Iterator[KeyPath]:
+def _iter_differing_paths(old: Any, new: Any, path: KeyPath) -> Iterator[KeyPath]:
     """Yield the deepest paths at which two values differ."""
     if old is new:
         return
     if isinstance(old, dict) and isinstance(new, dict):
         for key in {**new, **old}:
-            yield from _diff_paths(old.get(key), new.get(key), (*path, key))
+            yield from _iter_differing_paths(old.get(key), new.get(key), (*path, key))
     elif isinstance(old, list) and isinstance(new, list) and len(old) <= len(new):
         for index, item in enumerate(new):
-            yield from _diff_paths(tree.get_value(old, (index,)), item, (*path, index))
+            yield from _iter_differing_paths(tree.get_value(old, (index,)), item, (*path, index))
     elif not tree.is_identical(old, new):
         yield path
 

@@ -119,7 +119,9 @@ def _merge_list(
         is_new = index == len(items)
         if item.get(_DIRECTIVE) == "delete":
             if is_new:
-                raise PatchError(item_path, f"no item with {key} {item[key]} to delete", _format_merge_keys(items, key))
+                raise PatchError(
+                    item_path, f"no item with {key} {item[key]} to delete", _format_merge_key_values(items, key)
+                )
             del items[index]
             continue
         if len(items) >= len(data):
@@ -130,5 +132,5 @@ def _merge_list(
     return items
 
 
-def _format_merge_keys(items: list[Any], key: str) -> str:
+def _format_merge_key_values(items: list[Any], key: str) -> str:
     return ", ".join(str(item[key]) for item in items if isinstance(item, dict) and key in item) or "nothing"

@@ -44,7 +44,10 @@ def find_key_spans(path: KeyPath, sources: Sequence[Source], *, exact: bool = Fa
 
 
 def find_value_spans(path: KeyPath, sources: Sequence[Source]) -> tuple[Span, ...]:
-    """Return the location of the value at `path`. For a block below its key, return the key's location."""
+    """Return the location of the value at `path`, or of its key if the value starts on a later line.
+
+    If no source sets the path, return the location of the nearest parent key.
+    """
     for source in reversed(sources):
         if path in source.spans:
             key, value = source.spans[path], source.value_spans.get(path)
@@ -73,10 +76,12 @@ def iter_strings(data: Any) -> Iterator[tuple[KeyPath, str]]:
 
 
 class MergedValues(NamedTuple):
-    """The sources, the user's values merged from them, and the effective values (including defaults)."""
+    """The result of merging values sources."""
 
     sources: tuple[Source, ...]
+    # the merged sources, without the defaults
     user: Mapping[str, Any]
+    # the user's values merged over the defaults
     effective: dict[str, Any]
 
 
@@ -87,13 +92,11 @@ def merge_values(sources: Sequence[Source], defaults: Mapping[str, Any]) -> Merg
 
 
 class ValueOrigin(NamedTuple):
-    """The source and location that determine a value.
-
-    `exact` is False if a null at a parent path removed the value.
-    """
+    """The source and location that determine a value."""
 
     source: Source
     span: Span | None
+    # false if a null at a parent path removed the value
     exact: bool
 
     def __str__(self) -> str:

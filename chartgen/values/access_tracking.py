@@ -26,7 +26,7 @@ class InvalidValueError(Exception):
 
 
 class ReadTracker:
-    """The recorded paths, shared by all sections of a view."""
+    """A record of the value paths that have been read, shared by a `Section` and its subsections."""
 
     def __init__(self) -> None:
         self.paths: set[KeyPath] = set()

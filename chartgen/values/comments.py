@@ -20,13 +20,13 @@ _IGNORE = r"(ignore|ignore-file)\[\s*([a-z0-9*-]+(?:\s*,\s*[a-z0-9*-]+)*)\s*\](?
 
 
 class IgnoreComment(NamedTuple):
-    """An ignore comment and its location.
+    """A `# chartgen: ignore[...]` or `# chartgen: ignore-file[...]` comment."""
 
-    `line` is the line that it applies to, or 0 for the whole file.
-    """
-
+    # the finding codes to ignore
     codes: tuple[str, ...]
+    # the line that the comment applies to, or 0 for the whole file
     line: int
+    # the location of the comment itself
     span: Span
 
 

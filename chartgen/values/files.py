@@ -40,7 +40,7 @@ def read_input(path: str) -> bytes:
     """Read a file, or standard input for `-`. Raise `Rejected` if it is unreadable or too large."""
     name = get_display_name(path)
     try:
-        data = _read_content(path)
+        data = _read_file_or_pipe(path)
     except FileNotFoundError:
         reject("file-not-found", f"file not found: {path}", name, hint=_suggest_missing_file_fix(path))
     except IsADirectoryError:
@@ -112,7 +112,7 @@ def make_portable_names(paths: Iterable[str]) -> tuple[str, ...]:
     return tuple(names)
 
 
-def _read_content(path: str) -> bytes:
+def _read_file_or_pipe(path: str) -> bytes:
     """Read a file or pipe, reusing the cached content of a pipe that was already read."""
     if not path:
         # Path("") would be the current directory

@@ -68,14 +68,14 @@ def _parse_float(digits: str, text: str) -> float | str:
 
 
 def is_plain_in_yaml_11(text: str) -> bool:
-    """Return whether YAML 1.1 reads `text` as a string without quotes, as it does `100m`."""
+    """Return whether `text`, such as `100m`, is known to be read as a string in YAML 1.1 when it is unquoted."""
     return re.fullmatch(_YAML_11_PLAIN, text) is not None and isinstance(parse_plain_scalar(text), str)
 
 
 # cached, because many objects have the same keys and strings
 @lru_cache(4000)
 def can_omit_quotes(text: str) -> bool:
-    """Return whether every YAML parser reads `text` as the same string without quotes."""
+    """Return whether `text` is known to be read as the same string by every YAML parser when it is unquoted."""
     return _PORTABLE_PLAIN.fullmatch(text) is not None and text.lower() not in _RESERVED_WORDS
 
 

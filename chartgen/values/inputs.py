@@ -19,13 +19,13 @@ FLAGS: tuple[FlagKind, ...] = ("set-json", "set", "set-string", "set-file", "set
 
 
 class LoadedValues(NamedTuple):
-    """The loaded sources in merge order, and the findings for inputs that failed to load.
+    """The result of loading values files and flags."""
 
-    `unreadable_paths` holds the paths of the unreadable values if all other values were read; otherwise it is None.
-    """
-
+    # the loaded sources, in merge order
     sources: tuple[Source, ...]
+    # the findings for inputs that failed to load
     findings: tuple[Finding, ...] = ()
+    # the paths of the unreadable values if all other values were read; otherwise None
     unreadable_paths: frozenset[KeyPath] | None = None
 
 
@@ -42,12 +42,14 @@ def load_sources(readers: Iterable[Callable[[], Source]]) -> LoadedValues:
 
 
 class ValuesArguments(NamedTuple):
-    """Values file paths (`-` is standard input) and the (kind, text) of each `--set` flag.
+    """The values files and `--set` flags of a command line.
 
-    Later files override earlier ones, and flags override files.
+    Later files override earlier files, and flags override files.
     """
 
+    # file paths; `-` is standard input
     files: tuple[str, ...] = ()
+    # the kind and the argument of each flag
     flags: tuple[tuple[FlagKind, str], ...] = ()
 
     def load_inputs(self, *, expected: bool = False) -> LoadedValues:

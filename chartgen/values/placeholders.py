@@ -30,15 +30,14 @@ OUTPUT_KINDS = ("word", "line", "lines", "text")
 
 
 class Expression(NamedTuple):
-    """A Go template expression.
-
-    A `plain` expression is written unquoted in YAML. `template` is the user's template that Helm expands there, if any.
-    `yields` is the kind of string that Helm inserts, one of `OUTPUT_KINDS`.
-    """
+    """A Go template expression that Helm evaluates at install time."""
 
     text: str
+    # whether the expression is written unquoted in YAML
     plain: bool = False
+    # the user's template that the expression expands, or ""
     template: str = ""
+    # the kind of string that Helm inserts, one of `OUTPUT_KINDS`
     yields: str = "word"
 
 
@@ -53,7 +52,7 @@ def make_placeholder(text: str, *, plain: bool = False, template: str = "", yiel
 def make_entries_placeholder(template: str, *, is_list: bool, as_is: bool) -> str:
     """Return a placeholder key or list item that Helm expands into the entries rendered from `template`.
 
-    Unless the output can follow other entries `as_is`, Helm parses and reserializes it.
+    With `as_is`, Helm inserts the output unchanged. Otherwise, Helm parses and reserializes the output first.
     """
     reader, empty = ("fromYamlArray", "[]") if is_list else ("fromYaml", "{}")
     reformat = "" if as_is else f' | {reader} | toYaml | trimPrefix "{empty}"'
@@ -153,7 +152,7 @@ def try_replace_name_actions(text: str) -> str | None:
 
 
 def replace_placeholders(text: str, replacement: str | Callable[[Expression], str]) -> str:
-    """Replace each placeholder, for display, with a fixed string or the result of a function."""
+    """Replace each placeholder with a fixed string, or with the result of calling `replacement` on its expression."""
     if PLACEHOLDER_START not in text:
         return text
     return PLACEHOLDER.sub(

@@ -21,14 +21,14 @@ Assignment: TypeAlias = tuple[KeyPath, Any]
 
 
 class Source(NamedTuple):
-    """One source of values.
-
-    `data` is plain Python data. `spans` locates keys and list items, and `value_spans` locates values.
-    """
+    """One source of values, such as a file or a `--set` flag."""
 
     name: str
+    # the values as plain Python data
     data: Any
+    # the location of each key and list item
     spans: Mapping[KeyPath, Span] = {}
+    # the location of each value
     value_spans: Mapping[KeyPath, Span] = {}
     # the assignments of a flag of the --set family, in order: they replace values instead of merging
     edits: tuple[Assignment, ...] = ()

@@ -7,7 +7,7 @@ from chartgen.findings import KeyPath
 
 
 def get_value(data: Any, path: Sequence[str | int]) -> Any:
-    """Return the value at a path, or None."""
+    """Return the value at a path, or None if the path does not exist."""
     for key in path:
         if isinstance(data, Mapping):
             data = data.get(key)
@@ -69,7 +69,7 @@ def copy_tree(data: Any) -> Any:
 
 
 def is_identical(left: Any, right: Any) -> bool:
-    """Return whether data is equal in value and type: true is not 1, 1.0 is not 1, and -0.0 is not 0.0."""
+    """Return whether two trees are equal in value and type: true is not 1, 1.0 is not 1, and -0.0 is not 0.0."""
     if isinstance(left, Mapping) and isinstance(right, Mapping):
         return left.keys() == right.keys() and all(is_identical(item, right[key]) for key, item in left.items())
     if isinstance(left, list) and isinstance(right, list):

@@ -1,4 +1,4 @@
-"""Write a file without leaving it half written, even if the disk is full or the process is killed."""
+"""Write files atomically where possible, so that a full disk does not leave a file half written."""
 
 import errno
 import os
@@ -62,13 +62,14 @@ def _overwrite_in_place(path: Path, content: bytes) -> None:
     with FileIO(path, "r+") as file:
         previous = file.readall()
         try:
-            _write_all(file, content)
+            _replace_content(file, content)
         except BaseException:
-            _write_all(file, previous)
+            _replace_content(file, previous)
             raise
 
 
-def _write_all(file: FileIO, content: bytes) -> None:
+def _replace_content(file: FileIO, content: bytes) -> None:
+    """Replace the whole content of an open file, retrying after partial writes."""
     file.seek(0)
     while content:
         # a nearly full disk writes only a part

@@ -90,7 +90,7 @@ def _detect_pasted_text(text: YamlText) -> list[Finding]:
 
 
 def _check_first_key_indent(text: YamlText, span: Span) -> list[Finding]:
-    """Return an error if the first key is indented more than the line at `span`, where YAML ends the document."""
+    """Return an error if the file's first key is indented more than the line at `span`, which ends the document."""
     number, first = next(
         (number, line)
         for number, line in enumerate(text.lines, 1)
@@ -165,14 +165,14 @@ def detect_look_alike(value: str, span: Span) -> Finding | None:
 def _is_valid_yaml(lines: Sequence[str]) -> bool:
     """Return whether the lines are valid YAML in which all keys are scalars."""
 
-    def has_plain_keys(node: Any) -> bool:
+    def has_scalar_keys(node: Any) -> bool:
         if node is None or node.id == "scalar":
             return True
         if node.id == "mapping":
-            return all(key.id == "scalar" and has_plain_keys(value) for key, value in node.value)
-        return all(map(has_plain_keys, node.value))
+            return all(key.id == "scalar" and has_scalar_keys(value) for key, value in node.value)
+        return all(map(has_scalar_keys, node.value))
 
     try:
-        return has_plain_keys(YamlLoader("\n".join(lines)).get_single_node())
+        return has_scalar_keys(YamlLoader("\n".join(lines)).get_single_node())
     except (YAMLError, ValueError, RecursionError):
         return False

@@ -57,11 +57,14 @@ class _OpenCollection:
 
 
 class _AnchoredValue(NamedTuple):
-    """An anchor's value, path (None for a key), node count and nesting depth."""
+    """The value that a YAML anchor refers to."""
 
     value: Any
+    # None if the anchor is on a key
     path: KeyPath | None
+    # the number of nodes in the value
     nodes: int = 1
+    # the nesting depth of the value
     depth: int = 0
 
 
@@ -181,7 +184,7 @@ class YamlReader:
         if parent.key is not None:
             return (*parent.path, parent.key)
         path = (*parent.path, len(parent.data))
-        self.spans[path] = self._get_span(event)
+        self.spans[path] = self._get_event_span(event)
         return path
 
     def _add_value(self, value: Any, nodes: int = 1, depth: int = 0) -> None:
@@ -220,7 +223,7 @@ class YamlReader:
             key = event.value
         elif isinstance(value, bool) and event.value.lower() not in ("true", "false"):
             message = f"Helm will read the key {event.value} as {key}"
-            self._report_warning("key-read-as-boolean", message, (self._get_span(event),))
+            self._report_warning("key-read-as-boolean", message, (self._get_event_span(event),))
         if event.anchor:
             self._anchors[event.anchor] = _AnchoredValue(value, None)
         self._add_key(key, event)
@@ -229,7 +232,7 @@ class YamlReader:
         """Record a key and its location in the innermost map, reporting a duplicate key."""
         parent = self._open_collections[-1]
         path = (*parent.path, key)
-        span = self._get_span(event)
+        span = self._get_event_span(event)
         if key in parent.keys and "duplicate-key" not in self.ignored_codes:
             parent.duplicates[key] = len(self.findings)
             message, hint = f"duplicate key {format_path(path)}", "remove one; Helm will silently use the last value"
@@ -239,7 +242,7 @@ class YamlReader:
         parent.key = key
 
     def _refine_duplicate_hint(self, parent: _OpenCollection, key: str, value: Any) -> None:
-        """If one of two duplicate keys is empty, change the hint to suggest removing it."""
+        """If either occurrence of a duplicate key has an empty value, change the hint to suggest removing that one."""
         index = parent.duplicates.pop(key, None)
         if index is None:
             return
@@ -273,13 +276,16 @@ class YamlReader:
         self._reject_if_too_deep(anchored.depth, event)
         self._count_nodes(event, anchored.nodes, aliased=True)
         path = self._start_value(event)
-        self.value_spans[path] = self._get_span(event)
+        self.value_spans[path] = self._get_event_span(event)
         if anchored.path is not None:
             self._copy_spans(anchored.value, anchored.path, path)
         self._add_value(anchored.value, anchored.nodes, anchored.depth)
 
     def _apply_merge_key(self, parent: _OpenCollection, merged: Any) -> None:
-        """Apply `<<` as Helm does: between a key and a merge the later wins; in a list of maps the first wins."""
+        """Apply the merge key `<<` as Helm does.
+
+        Merged entries override the keys above the `<<`. In a list of maps to merge, the first map with a key wins.
+        """
         origin = (*parent.path, "<<")
         in_list = isinstance(merged, list)
         entries: dict[str, tuple[Any, KeyPath]] = {}
@@ -324,7 +330,7 @@ class YamlReader:
             self._add_warning(yaml_errors.detect_placeholder_comment(self.text.make_span(event.start_mark)))
         if isinstance(value, (int, float)) and not isinstance(value, bool):
             value = self._convert_number(value, event)
-        self.value_spans[path] = self._get_span(event)
+        self.value_spans[path] = self._get_event_span(event)
         if event.anchor:
             self._anchors[event.anchor] = _AnchoredValue(value, path)
         self._add_value(value)
@@ -336,7 +342,7 @@ class YamlReader:
             return None
         number = helm_scalar.round_to_float64(value)
         if isinstance(value, int) and number != value:
-            self._add_warning(report_lost_precision(value, (self._get_span(event),)))
+            self._add_warning(report_lost_precision(value, (self._get_event_span(event),)))
         return number
 
     def _parse_scalar(self, event: Any) -> helm_scalar.Scalar:
@@ -345,9 +351,9 @@ class YamlReader:
         if self.read_placeholder is not None and PLACEHOLDER_START in text:
             return self.read_placeholder(text, event.style)
         if not text.isascii():
-            reject_invalid_characters(text, self._get_span(event))
+            reject_invalid_characters(text, self._get_event_span(event))
             if not event.style:
-                self._add_warning(yaml_errors.detect_look_alike(text, self._get_span(event)))
+                self._add_warning(yaml_errors.detect_look_alike(text, self._get_event_span(event)))
         if event.style == '"' and "/" in text:
             raw = self.text.text[event.start_mark.index : event.end_mark.index]
             if "\\/" in re.sub(r"\\\\", "", raw):
@@ -389,13 +395,13 @@ class YamlReader:
         else:
             return
         hint = "replace the aliases with their values, or split the file"
-        reject(code, message, self.text.name, spans=(self._get_span(event),), hint=hint)
+        reject(code, message, self.text.name, spans=(self._get_event_span(event),), hint=hint)
 
-    def _get_span(self, event: Any) -> Span:
+    def _get_event_span(self, event: Any) -> Span:
         return self.text.make_span(event.start_mark, event.end_mark)
 
     def _report_error(self, code: str, message: str, event: Any, **details: Any) -> None:
-        self._add_error(Finding(code, message, spans=(self._get_span(event),), **details))
+        self._add_error(Finding(code, message, spans=(self._get_event_span(event),), **details))
 
     def _add_error(self, error: Finding) -> None:
         if error.code not in self.ignored_codes:

@@ -14,7 +14,7 @@ _HELM_TITLE = re.compile(r"(?:\s|#.*\n)*(?P<title>(?:USER-SUPPLIED|COMPUTED) VAL
 
 
 class YamlText:
-    """The text of the source `name`, with the byte order mark removed and Helm's title commented out."""
+    """The text of a YAML source, without its byte order mark and with any `helm get values` title commented out."""
 
     def __init__(self, text: str, name: str) -> None:
         self.text, self.name = comment_out_helm_title(text.removeprefix("\ufeff")), name
