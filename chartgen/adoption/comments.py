@@ -1,4 +1,4 @@
-"""Collect the comments that are written above and beside a deployment's values, in YAML or in HCL."""
+"""Collect the YAML and HCL comments above and beside a deployment's values."""
 
 import re
 from collections import defaultdict
@@ -65,7 +65,7 @@ def _iter_comments(source: Source, repository: Repository) -> Iterator[tuple[Key
 
 
 def _read_comments_above(lines: Sequence[str], number: int, content: set[str]) -> list[tuple[int, str]]:
-    """Return the number and text of the comments between a line and the previous line of code."""
+    """Return (line number, text) for each comment directly above line `number`, omitting comments with secrets."""
     comments = []
     for index in reversed(range(min(number - 1, len(lines)))):
         line = lines[index].strip()

@@ -74,7 +74,7 @@ def _dump_yaml(node: Any) -> str:
 
 
 def _build_yaml_node(value: Any, path: KeyPath, comments: Mapping[KeyPath, Comments], *, use_blocks: bool) -> Any:
-    """Convert data to ruamel.yaml's types. Strings are quoted for YAML 1.1, which Helm reads and ruamel does not."""
+    """Convert data to ruamel.yaml nodes with comments. Quote the strings that Helm's YAML 1.1 parser would misread."""
     if isinstance(value, str):
         if use_blocks and "\n" in value and value.replace("\n", "").isprintable():
             return LiteralScalarString(value)

@@ -41,7 +41,10 @@ class AdoptionPlan(NamedTuple):
 
 
 def plan_adoption(deployment: Deployment) -> AdoptionPlan:
-    """Plan the conversion. Raise `Rejected` if the values are invalid YAML or the Consul version is not supported."""
+    """Plan a deployment's conversion to a compiled chart.
+
+    Raise `Rejected` if the values cannot be parsed, or if the Consul version is unknown or unsupported.
+    """
     _reject_unreadable_values(deployment)
     user: Mapping[str, Any] = merge_known_values(deployment.layers)
     withheld = [*unknown_values.collect_unknown_values(deployment.layers), *_find_secret_values(deployment, user)]
@@ -87,7 +90,7 @@ def _is_sensitive(layer: Layer, path: KeyPath, value: Any) -> bool:
 
 
 def _remove_withheld_values(user: Any, withheld: Sequence[Unknown]) -> Any:
-    """Remove secrets, the values that unknown values override, and the sections that become empty."""
+    """Return the values without the secret or unknown paths in `withheld`, and without sections that become empty."""
     for path, _, _ in withheld:
         if path and not (isinstance(tree.get_value(user, path), Mapping) and tree.get_value(user, path)):
             user = tree.remove_value(user, path)
@@ -97,7 +100,10 @@ def _remove_withheld_values(user: Any, withheld: Sequence[Unknown]) -> Any:
 
 
 def _find_install_time_key(path: KeyPath) -> str | None:
-    """Return the `late` key that covers a path, such as `server.resources` for `server.resources.limits.cpu`."""
+    """Return the `late` key that covers a path, or None if the value cannot be set at install time.
+
+    For example, `server.resources` covers `server.resources.limits.cpu`.
+    """
     key = get_chart_key(path)
     return format_path(key) if key in list_value_paths() and can_be_install_time(format_path(key)) else None
 

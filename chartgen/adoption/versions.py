@@ -23,9 +23,11 @@ _FIND_VERSION = "pass --chart-version with the version in the CHART column of `h
 
 
 class DefaultChanges(NamedTuple):
-    """The old defaults to add to the values file, and a sentence for each default that will change."""
+    """The differences between the defaults of the running chart and the compiled chart."""
 
+    # the old defaults to add to the values file
     kept: Mapping[KeyPath, Any]
+    # a sentence for each difference that remains
     notes: tuple[str, ...]
 
 
@@ -60,7 +62,7 @@ def choose_consul_version(deployment: Deployment, pin: ChartPin | None, user: Ma
 
 
 def _suggest_supported_chart(deployment: Deployment, pin: ChartPin, user: Mapping[str, Any]) -> str:
-    """Return the steps from an unsupported chart version to a deployment that can be converted."""
+    """Return a hint that explains how to upgrade from an unsupported chart version before converting."""
     oldest = next(iter(consul_versions.load_supported_versions().values()))
     if not pin.is_before(oldest.control_plane):
         consul = chart_versions.get_consul_version(pin.version)

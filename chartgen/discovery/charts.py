@@ -21,7 +21,7 @@ _ARCHIVE = r"(?:^|/)consul-v?(\d+\.\d+\.\d+[\w.+-]*?)\.(?:tgz|tar\.gz)$"
 
 
 class ChartIdentity(NamedTuple):
-    """Whose chart a reference names, and the version if the reference or the vendored Chart.yaml states one.
+    """The origin of a referenced chart, and its version if the reference or a vendored Chart.yaml specifies one.
 
     - `official`: HashiCorp's chart.
     - `uncertain`: a chart named `consul` from a mirror or an unknown repository; `is_consul_release` decides.

@@ -30,18 +30,13 @@ _MAX_SHORT_FILE = 4096
 
 
 class FileClassification(NamedTuple):
-    """The classification of a file, and the reason for it.
+    """The classification of a file, and the reason for it."""
 
-    - `ours`: certainly Consul values. Only these files are modified.
-    - `uncertain`: possibly Consul values.
-    - `other`: another chart's values.
-    - `none`: not a values file.
-
-    `subchart_keys` lists the keys under which a parent chart nests the values. It is empty if they are at the top level.
-    """
-
+    # `ours`: Consul values, which commands may modify; `uncertain`; `other`: another chart's values; `none`: not values
     verdict: Literal["ours", "uncertain", "other", "none"]
+    # why the verdict is not `ours`
     reason: str = ""
+    # the keys under which a parent chart nests the Consul values; empty if the values are at the top level
     subchart_keys: tuple[str, ...] = ()
 
 
@@ -53,14 +48,13 @@ _OTHER_PROGRAM = FileClassification("none", "another program's file")
 
 
 class KeyEvidence(NamedTuple):
-    """The keys of a file, grouped by what they indicate. Descendants of a listed key are omitted.
+    """A file's key paths, grouped by how strongly they indicate the Consul chart. Descendants are omitted."""
 
-    `distinctive` keys are unique to the Consul chart, `shared` keys are common to many charts, and `foreign` keys
-    are not in the Consul chart.
-    """
-
+    # keys that are unique to the Consul chart, or that look like misspellings of such keys
     distinctive: tuple[KeyPath, ...] = ()
+    # keys that many charts have, and Consul keys in the wrong section
     shared: tuple[KeyPath, ...] = ()
+    # keys that the Consul chart does not have
     foreign: tuple[KeyPath, ...] = ()
 
 
@@ -104,7 +98,7 @@ def classify_file(
 
 
 def classify_without_parsing(file: Path, text: str) -> FileClassification | None:
-    """Classify a file if its name or text rules out Consul values, as it does for most files of a repository."""
+    """Classify a file whose name or text rules out Consul values. Return None if the file must be parsed."""
     if _is_other_programs_file(file):
         return _OTHER_PROGRAM
     if (kind := re.search(r"(?m)^kind: *(\w+)", text)) and re.search(r"(?m)^apiVersion:", text):
@@ -169,11 +163,12 @@ def classify_values(data: Mapping[str, Any], chart_name: str = "", *, chosen: bo
 
 
 def _is_named_for_other_chart(name: str) -> bool:
+    """Return whether a file or directory name mentions a well-known chart and does not mention Consul."""
     return "consul" not in name and not set(re.split(r"[^a-z]+", name)).isdisjoint(_OTHER_CHARTS["names"])
 
 
 def find_outer_key(data: Mapping[str, Any]) -> str | None:
-    """Return the key of a subchart that has Consul as its own subchart, as in `platform.consul`."""
+    """Return `platform` if the Consul values are nested two levels deep, as in `platform.consul`; otherwise None."""
     sections = [
         key for key, value in data.items() if isinstance(value, Mapping) and _is_consul_subchart(value.get("consul"))
     ]
@@ -201,7 +196,7 @@ def has_other_chart_nearby(file: Path, top: Path) -> bool:
 
 
 def _infer_chart_name(file: Path, top: Path) -> str:
-    """Return the nearest file or directory name up to `top` that identifies a chart, or "" if there is none."""
+    """Guess a values file's chart from its path below `top` or the adjacent values.yaml. Return "" if unclear."""
     name = file.name.partition(".")[0]
     if name.startswith("values") and name != "values" and (file.parent / "values.yaml").is_file():
         # by Helm convention, values-staging.yaml is merged over the values.yaml beside it
@@ -236,15 +231,16 @@ def strip_enabled_key(values: Mapping[str, Any]) -> dict[str, Any]:
 
 
 class LocalChart(NamedTuple):
-    """A chart on disk: its name, whether it has templates, and the values keys of its Consul dependencies."""
+    """A summary of a chart directory. All fields are empty for a directory without Chart.yaml."""
 
     name: str = ""
     has_templates: bool = False
+    # the values key (name or alias) of each Consul dependency
     dependencies: tuple[str, ...] = ()
 
     @classmethod
     def find_for_file(cls, file: Path) -> "LocalChart":
-        """Return the chart in a file's directory, following symlinks."""
+        """Return the chart in a file's directory, following symlinks, or an empty `LocalChart` if there is none."""
         directory = (file.resolve() if file.is_symlink() else file).parent
         if not (directory / "Chart.yaml").is_file():
             return cls()

@@ -10,6 +10,6 @@ def is_compiled_by_chartgen(chart_yaml: str) -> bool:
 
 
 def is_compiled_chart(directory: Path) -> bool:
-    """Return whether a directory is a chart that chartgen compiled, whose values are only a copy."""
+    """Return whether a directory contains a chart that chartgen compiled."""
     file = directory / "Chart.yaml"
     return file.is_file() and is_compiled_by_chartgen(file.read_text(encoding="utf-8", errors="replace"))

@@ -1,4 +1,4 @@
-"""Tell files that declare deployments from values files, without parsing them or importing a reader."""
+"""Distinguish deployment tool files from values files, without parsing the files or importing a reader."""
 
 import re
 
@@ -9,7 +9,7 @@ _DECLARING_KEY = rb"""(?m)^["']?(?:apiVersion|dependencies|releases|helmCharts|h
 
 
 def can_declare_deployment(name: str, content: bytes) -> bool:
-    """Return whether a file is meant for a deployment tool, so that Helm cannot take it as a values file."""
+    """Return whether a file's suffix or top-level keys mark it as a deployment tool's file instead of a values file."""
     return name.endswith((*TERRAFORM_SUFFIXES, *TEMPLATE_SUFFIXES)) or re.search(_DECLARING_KEY, content) is not None
 
 

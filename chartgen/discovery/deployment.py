@@ -10,22 +10,21 @@ Tool = Literal["terraform", "flux", "argocd", "helmfile", "kustomize", "k3s", "u
 
 
 class Unknown(NamedTuple):
-    """A value that cannot be resolved from the repository, and why. The path `()` means that any key may be set."""
+    """A Helm value that cannot be determined from the repository."""
 
+    # `()` means that any key may be set
     path: KeyPath
     span: Span
     reason: str
 
 
 class Layer(NamedTuple):
-    """One source of a deployment's values. Its spans point to the lines that the user edits.
+    """One source of a deployment's values, such as a values file or a `set` entry."""
 
-    `source` omits the unknown values. Its name is that of the file in which the layer is written.
-    """
-
+    # the known values, named after the file that contains the layer; spans point to the lines that the user edits
     source: Source
     unknown: tuple[Unknown, ...] = ()
-    # problems in reading it, such as invalid YAML
+    # errors and warnings from reading the layer, such as invalid YAML
     findings: tuple[Finding, ...] = ()
     # text that the tool marks as sensitive, which findings never show
     secrets: tuple[str, ...] = ()
@@ -50,7 +49,7 @@ class Deployment:
     namespace: str | None = None
     # every file that the deployment was read from
     files: frozenset[str] = frozenset()
-    # problems in reading it, apart from those of its layers
+    # errors and warnings from reading the deployment, excluding its layers' findings
     findings: tuple[Finding, ...] = ()
 
 

@@ -15,11 +15,9 @@ from chartgen.values.yaml_text import YamlText
 
 
 class Document:
-    """One parsed YAML document. Its spans point to where the segments are written.
+    """A YAML document assembled from text segments, some of which cannot be evaluated statically.
 
-    In `data`, keys and strings that are partly unknown contain a marker; `get` hides those strings. `unknown_blocks`
-    has the maps and lists to which a line of unknown text may add entries. If the text is not valid YAML, `data` is
-    None and `is_valid` is false.
+    Spans point to each segment's source file.
     """
 
     def __init__(self, name: str, segments: Iterable[Segment]) -> None:
@@ -28,6 +26,7 @@ class Document:
         blocks = {number: line for number, line in enumerate(lines, 1) if self.text.is_only_unknown(line)}
         text = "".join(_comment_out(line) if number in blocks else line for number, line in enumerate(lines, 1))
         self._reader = YamlReader(YamlText(text, name))
+        # None if the YAML is invalid; a marker replaces the unevaluated part of a key or string
         self.data: Any = None
         try:
             self.data, self.is_valid, findings = self._reader.parse_document(), True, self._reader.findings
@@ -36,10 +35,11 @@ class Document:
         self.findings: Sequence[Finding] = redact_findings([*map(self.text.locate_finding, findings)], [text])
         self.spans = {path: self.text.locate(span) for path, span in self._reader.spans.items()}
         self.value_spans = {path: self.text.locate(span) for path, span in self._reader.value_spans.items()}
+        # the maps and lists that an unevaluated line may extend
         self.unknown_blocks = [unknown for block in blocks.items() for unknown in self._infer_unknown_paths(*block)]
 
     def get(self, path: KeyPath) -> Any:
-        """Return the value at a path, or None if it is missing or a string that is partly unknown."""
+        """Return the value at a path, or None if the value is missing or contains text that cannot be evaluated."""
         value = tree.get_value(self.data, path)
         return None if self.text.find_unknown(value) else value
 
@@ -69,7 +69,7 @@ class Document:
         return segments
 
     def _infer_unknown_paths(self, number: int, line: str) -> Iterator[Unknown]:
-        """Yield the values that an unknown line may set: the enclosing map or list, and an empty key above it."""
+        """Yield the paths that an unevaluated line may set: its parent, and a preceding empty or multiline value."""
         segment = self.text.find_unknown(line)
         strings = (value for _, value in tree.walk_tree(self.data) if isinstance(value, str))
         if segment is None or any(line.strip()[1:] in string for string in strings):
@@ -101,6 +101,6 @@ def parse_documents(name: str, segments: Iterable[Segment]) -> list[Document]:
 
 
 def _comment_out(line: str) -> str:
-    """Turn a line of unknown text into a comment of the same length, which is valid YAML wherever it stands."""
+    """Replace a line's first nonblank character with `#`, so that the line is valid YAML and keeps its length."""
     indent = len(line) - len(line.lstrip())
     return f"{line[:indent]}#{line[indent + 1 :]}"

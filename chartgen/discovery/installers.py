@@ -1,4 +1,4 @@
-"""Keep the files of deployment tools from being taken for the manifests that the chart renders."""
+"""Detect deployment tool files, such as a HelmRelease, that are passed in place of rendered manifests."""
 
 import re
 from collections.abc import Mapping, Sequence
@@ -23,7 +23,7 @@ _RENDER = "helm template RELEASE consul --repo https://helm.releases.hashicorp.c
 
 
 def reject_installers(name: str, objects: Sequence[Mapping[str, Any]]) -> None:
-    """Raise `Rejected` if objects install a chart or hold its values, unless they are part of a rendered chart."""
+    """Raise `Rejected` if a file contains a deployment tool's objects and no object rendered by the Consul chart."""
     installer = next(filter(_is_installer, objects), None)
     if installer is not None and not any(map(_is_rendered_by_chart, objects)):
         raise Rejected([report_deployment_file(name, f"{installer['kind']}/{installer['metadata']['name']}")])
@@ -36,7 +36,7 @@ def report_deployment_file(name: str, content: str) -> Finding:
 
 
 def suggest_rendered_manifests() -> Hint:
-    """Return a hint on how to get manifests, which works for every version of the official chart."""
+    """Return a hint that explains how to get the rendered manifests of an official chart release."""
     if running_command.get_command_name() != "diff":
         return Hint("pass the rendered manifests, as printed by `helm get manifest` or `argocd app manifests`")
     return suggest_command(
@@ -47,6 +47,7 @@ def suggest_rendered_manifests() -> Hint:
 
 
 def _is_installer(data: Mapping[str, Any]) -> bool:
+    """Return whether an object installs a Helm chart, or is a ConfigMap or Secret that holds a values file."""
     if data["kind"] not in ("ConfigMap", "Secret"):
         return data["kind"] in INSTALLER_KINDS
     sections = (data[field] for field in ("data", "stringData") if isinstance(data.get(field), Mapping))

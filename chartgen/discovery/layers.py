@@ -19,15 +19,14 @@ AssignmentKind = Literal["set", "set-string", "set-literal"]
 
 
 class LocatedValue(NamedTuple):
-    """A value and where it is written: a scalar, a list of `LocatedValue`, or a map from strings to `LocatedValue`.
+    """A value with its source location."""
 
-    `key_span` locates the key under which a map holds it. A nonempty `unknown_reason` marks the value as unknown; for a
-    map, it means that the map may have more entries.
-    """
-
+    # a scalar, a list of `LocatedValue`, or a map from strings to `LocatedValue`
     value: Any
     span: Span
+    # the location of the value's key, if the value is in a map
     key_span: Span | None = None
+    # if set, why the value is unknown or, for a map, why it may have more entries
     unknown_reason: str = ""
 
 
@@ -119,9 +118,9 @@ def _locate_value(document: Document, path: KeyPath, value: Any) -> LocatedValue
 
 
 def build_data_layer(name: str, root: LocatedValue) -> Layer:
-    """Return located data, such as the argument of `yamlencode`, as a layer that is written in the file `name`.
+    """Convert a `LocatedValue` tree, such as the argument of `yamlencode`, to a layer for the file `name`.
 
-    A list with an unknown item is unknown as a whole.
+    One unknown item makes its whole list unknown.
     """
     if not isinstance(root.value, Mapping):
         if root.unknown_reason:

@@ -1,4 +1,4 @@
-"""Find HashiCorp's chart in a chart of the repository: the chart itself, or a dependency at any depth."""
+"""Find HashiCorp's Consul chart in a local chart, either as the chart itself or as a dependency at any depth."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -16,11 +16,11 @@ from chartgen.values import tree
 
 
 class ChartUse(NamedTuple):
-    """One instance of HashiCorp's chart, with the values that reach it."""
+    """One instance of HashiCorp's chart in a local chart, and the values that the instance receives."""
 
     identity: ChartIdentity
     layers: tuple[Layer, ...]
-    # the metadata and values files of the charts on the way
+    # the metadata and values files of this chart and its parent charts
     files: frozenset[str] = frozenset()
     # the key of its values in the outermost chart; empty if that is the chart itself
     prefix: tuple[str, ...] = ()
@@ -41,15 +41,18 @@ class ChartUse(NamedTuple):
 
 
 class _Dependency(NamedTuple):
-    """A subchart. `directory` is where the repository has it, and `entry` is its declaration, if any."""
+    """A subchart of a local chart."""
 
+    # the subchart's key in the parent's values: its alias or name
     key: str
+    # the `dependencies` entry, or the parent's `name` for an undeclared subchart
     entry: Node
+    # None if the subchart is not in the repository
     directory: str | None
 
 
 def can_contain_consul(repository: Repository, directory: str, parents: tuple[str, ...] = ()) -> bool:
-    """Return whether a chart is HashiCorp's or depends on a chart named `consul`, without reading any values."""
+    """Return whether a local chart is HashiCorp's Consul chart or may depend on it, directly or indirectly."""
     identity = charts.identify_local_chart(repository, directory)
     if identity is None or identity.kind == "compiled" or directory in parents:
         return False
@@ -64,7 +67,7 @@ def can_contain_consul(repository: Repository, directory: str, parents: tuple[st
 def find_chart_uses(
     repository: Repository, directory: str, layers: Sequence[Layer], parents: tuple[str, ...] = ()
 ) -> Iterator[ChartUse]:
-    """Yield each enabled instance of HashiCorp's chart in a release of a local chart with the values `layers`."""
+    """Yield each enabled instance of HashiCorp's chart when the chart in `directory` is installed with `layers`."""
     identity = charts.identify_local_chart(repository, directory)
     if identity is None or not can_contain_consul(repository, directory, parents):
         return

@@ -112,6 +112,7 @@ def _detect_non_values_file(user: Mapping[str, Any], name: str) -> Finding | Non
 
 
 def _get_consul_keys() -> set[str]:
+    """Return the Consul chart's top-level keys, except for keys that every chart has."""
     return set(schema.load_defaults()) - _UNIVERSAL_KEYS
 
 
@@ -133,7 +134,7 @@ def _report_other_chart(chart: str, keys: Sequence[str], prefix: tuple[str, ...]
 
 
 def _report_parent_chart(path: tuple[str, ...], values: Mapping[str, Any], parent_global: Any, file: str) -> Finding:
-    """Return the finding for values nested under a parent chart's key, with a yq command to extract them."""
+    """Return the finding for values nested under a parent chart's key, with a yq command that extracts the values."""
     key, yq_expression = ".".join(path), "." + "".join(f'["{part}"]' for part in path)
     if "enabled" in values:
         # `enabled` is the parent chart's condition for the dependency

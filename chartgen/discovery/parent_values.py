@@ -29,7 +29,7 @@ def split_by_subchart(loaded: LoadedValues) -> list[LoadedValues]:
 
 
 def find_subchart_keys(sources: Sequence[Source]) -> tuple[str, ...]:
-    """Return the keys under which the Consul values are nested, or () if any file has them at the top level."""
+    """Return the keys under which the Consul values are nested, or () unless every nonempty file nests its values."""
     subchart_keys: dict[str, None] = {}
     for source in sources:
         if source.edits or not source.data:

@@ -13,13 +13,13 @@ YAML_SUFFIXES = (".yaml", ".yml")
 
 
 class Reader(NamedTuple):
-    """A module of this package with a function `read_deployments(repository) -> Discovery`.
+    """A lazily imported module that finds one deployment tool's releases."""
 
-    It is imported only if a file with one of the `suffixes` contains one of the `markers`, or exists if there are none.
-    """
-
+    # a module of this package that defines `read_deployments(repository) -> Discovery`
     module: str
+    # the module is imported only if the repository has a file with one of these suffixes
     suffixes: tuple[str, ...]
+    # if not empty, that file must also contain one of these strings
     markers: tuple[str, ...] = ()
 
 
@@ -36,7 +36,7 @@ READERS: tuple[Reader, ...] = (
 
 
 def discover_deployments(repository: Repository) -> Discovery:
-    """Run each reader that has candidate files, and combine the results in the order of their locations."""
+    """Return the Consul deployments that any supported tool declares in a repository, sorted by location."""
     results = list(_run_readers(repository))
     deployments = [_attach_lines(repository, deployment) for result in results for deployment in result.deployments]
     deployments = [
@@ -65,7 +65,7 @@ def _run_readers(repository: Repository) -> Iterator[Discovery]:
 
 
 def _is_installed_by_other_deployment(deployment: Deployment, deployments: list[Deployment]) -> bool:
-    """Return whether a deployment is only a chart in the repository that another deployment installs."""
+    """Return whether a deployment is an umbrella or vendored chart that another deployment already installs."""
     if deployment.tool not in ("umbrella", "vendored"):
         return False
     chart_files = {deployment.span.source, f"{get_directory(deployment.span.source)}/Chart.yaml"}

@@ -1,4 +1,4 @@
-"""Read-only access to a repository's files, which never leaves the repository."""
+"""Read-only access to a repository's files. Paths outside the repository are never read."""
 
 import copy
 import os
@@ -12,10 +12,10 @@ from chartgen.values import files
 
 
 class Repository:
-    """The git repository that contains `directory`, or only that directory if there is none.
+    """The git repository that contains `directory`, or only that directory if it is not in a git repository.
 
-    Files are identified by the names that findings show: normalized paths with forward slashes, relative to the current
-    directory unless `directory` is absolute. `buffers` holds an editor's unsaved text by path, and hides those files.
+    File names are normalized paths with forward slashes, relative to the current directory unless `directory` is
+    absolute. `buffers` maps paths to an editor's unsaved text, which takes precedence over the files on disk.
     """
 
     def __init__(self, directory: str | Path = ".", buffers: Mapping[str, str] | None = None) -> None:
@@ -35,7 +35,7 @@ class Repository:
         return overlaid
 
     def limit_to(self, names: Iterable[str]) -> "Repository":
-        """Return a copy that lists only these files. The others can still be read."""
+        """Return a copy whose `files` contains only `names`. Unlisted files can still be read."""
         limited = copy.copy(self)
         limited.files = tuple(sorted(names))
         return limited
@@ -52,21 +52,21 @@ class Repository:
 
     @cached_property
     def files(self) -> tuple[str, ...]:
-        """The names of all files that git does not ignore, sorted, without charts' templates and compiled charts."""
+        """The sorted names of all files, excluding git-ignored files, chart templates and compiled charts."""
         self._listed = {path.as_posix() for path in walk_files(Path(self.root), skip_unreadable=True)}
         if self.root.startswith(".."):
             self._listed = set(map(self.normalize, self._listed))
         return tuple(sorted({*self._listed, *filter(self.contains, self._buffers)}))
 
     def find_files(self, suffixes: str | tuple[str, ...], *substrings: str) -> list[str]:
-        """Return the files whose names end with a suffix and, if substrings are given, that contain one of them."""
+        """Return the files that have one of the suffixes and contain any of the substrings, if substrings are given."""
         names = [name for name in self.files if name.endswith(suffixes)]
         if not substrings:
             return names
         return [name for name in names if (text := self.read_text(name)) and any(part in text for part in substrings)]
 
     def resolve(self, directory: str, path: str) -> str | None:
-        """Return the name of `path` relative to `directory`, or None if it is outside the repository or a URL.
+        """Join `path` to `directory` and normalize the result. Return None for a URL or a path outside the repository.
 
         The file or directory need not exist.
         """

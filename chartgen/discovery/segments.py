@@ -16,14 +16,13 @@ _MARKER_PATTERN = re.compile(r"[_#]chartgenUnknown(\d+)_")
 
 
 class Segment(NamedTuple):
-    """A piece of text and where it is written. If `text` is None, the text is unknown and `reason` says why.
+    """A piece of text with its source location."""
 
-    Locations inside the text are exact if the span starts with the text, or with a quote and the text. Otherwise, as
-    for a computed value, every location is the whole span.
-    """
-
+    # None if the text cannot be determined from the repository
     text: str | None
+    # substrings get exact locations only if the text appears verbatim here, optionally after a quote
     span: Span
+    # why `text` is None
     reason: str = ""
 
 
@@ -48,7 +47,7 @@ class TextFile:
 
 
 class AssembledText:
-    """The concatenation of segments, in which a marker stands for each unknown segment."""
+    """Text concatenated from segments, with a unique placeholder string (a marker) for each unknown segment."""
 
     def __init__(self, segments: Iterable[Segment]) -> None:
         self.segments = [segment for segment in segments if segment.text != ""]
@@ -75,7 +74,7 @@ class AssembledText:
         return self._line_starts[min(line, len(self._line_starts)) - 1] + column - 1
 
     def locate(self, span: Span) -> Span:
-        """Translate a span in the text to the location where its first character is written."""
+        """Map a span in the assembled text to the corresponding span in the source file."""
         if not self.segments:
             return span
         start = self.get_offset(max(span.line, 1), max(span.column, 1))
@@ -88,7 +87,7 @@ class AssembledText:
         return pieces[0].span
 
     def locate_finding(self, finding: Finding) -> Finding:
-        """Translate the spans of a finding about the text."""
+        """Return a finding with its spans mapped from the assembled text to the source files."""
         return replace(finding, spans=tuple(map(self.locate, finding.spans)))
 
     def slice(self, start: int, end: int) -> Iterator[Segment]:
@@ -99,7 +98,7 @@ class AssembledText:
                 yield _slice_segment(segment, max(start - offset, 0), end - offset)
 
     def split_markers(self, value: str, span: Span) -> list[Segment]:
-        """Return the segments of a string that was parsed from the text; its known parts are located at `span`."""
+        """Split a parsed string into unknown segments and known segments. The known segments are located at `span`."""
         parts = re.split(r"([_#]chartgenUnknown\d+_)", value)
         return [self.find_unknown(part) or Segment(part, span) for part in parts if part]
 

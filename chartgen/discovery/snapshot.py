@@ -1,4 +1,4 @@
-"""The deployments of a repository at one moment, which can be read again as if a file had other text."""
+"""Snapshots of a repository's deployments, which can be recomputed with unsaved or proposed edits."""
 
 from collections.abc import Collection, Mapping
 from typing import NamedTuple
@@ -19,7 +19,7 @@ class Snapshot(NamedTuple):
         return [deployment for deployment in self.discovery.deployments if not deployment.files.isdisjoint(names)]
 
     def overlay(self, texts: Mapping[str, str]) -> "Snapshot":
-        """Read the deployments again as if these files had these texts. Nothing is written."""
+        """Return a new snapshot in which `texts` replaces the contents of the named files. Nothing is written to disk."""
         return take_snapshot(self.repository.overlay(texts))
 
     def narrow(self, names: Collection[str]) -> "Snapshot":

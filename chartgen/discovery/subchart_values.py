@@ -16,7 +16,8 @@ def extract_subchart_layers(
 ) -> list[Layer]:
     """Return the values under `key`, followed by the parent's `global`, which takes precedence.
 
-    If the subchart has siblings, drop unknown keys at any depth of `global`; otherwise drop only top-level keys.
+    Keys in `global` that the Consul chart lacks are dropped: at any depth if the subchart has siblings, and otherwise
+    only directly under `global`.
     """
     own = [_extract_section(layer, key) for layer in layers]
     shared = [_extract_globals(layer, version, None if has_siblings else 2) for layer in layers]
@@ -30,7 +31,7 @@ def _extract_section(layer: Layer, key: str) -> Layer:
 
 
 def _extract_globals(layer: Layer, version: str | None, depth: int | None) -> Layer:
-    """Return the parent's `global` without the keys, down to `depth`, that are meant for other charts."""
+    """Return a layer with only the parent's `global`, dropping non-Consul keys down to `depth` (None for all)."""
     section = layer.source.data.get("global")
     moved = _move_paths(layer, lambda path: path if path[:1] == ("global",) else None)
     data = {"global": section} if isinstance(section, Mapping) else {}
@@ -69,7 +70,7 @@ def _find_custom_key(path: KeyPath, version: str | None) -> KeyPath | None:
 
 
 def select_edited_values(layer: Layer, version: str | None) -> Layer:
-    """Return the values.yaml of a vendored chart without the defaults of its version."""
+    """Return a vendored chart's values that differ from the defaults of `version`, or all values if it is unknown."""
     recorded = chart_versions.find_recorded_version((version or "").partition("-")[0])
     if recorded is None:
         return layer

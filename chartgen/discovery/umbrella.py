@@ -29,7 +29,7 @@ def _is_subchart(name: str, metadata_files: list[str]) -> bool:
 
 
 def _read_chart(repository: Repository, metadata_file: str) -> Iterator[Deployment]:
-    """Yield a local chart's deployments for each environment file, or for values.yaml if there are none."""
+    """Yield a local chart's deployments: one per environment values file, or else from values.yaml alone."""
     directory, name = get_directory(metadata_file), read_node(repository, metadata_file).get("name")
     is_deployed = False
     for file in _find_environment_files(repository, directory):

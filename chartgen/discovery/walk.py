@@ -28,7 +28,7 @@ def find_git_root(directory: Path) -> Path | None:
 
 
 def is_project_directory(directory: Path) -> bool:
-    """Return whether a directory is safe to search: its repository must not contain the home directory."""
+    """Return whether a directory is safe to search: neither it nor its git repository contains the home directory."""
     return not Path.home().is_relative_to(find_git_root(directory) or directory.resolve())
 
 

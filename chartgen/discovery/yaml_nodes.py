@@ -26,16 +26,17 @@ class _Scalar(NamedTuple):
 
 @dataclass(frozen=True)
 class Node:
-    """The value at a path of a document, or the `replacement` that a patch or substitution gave it."""
+    """A cursor to one value in a YAML document, which may have been patched."""
 
     document: Document
     path: KeyPath = ()
+    # the value after a patch or substitution; None if the document's value is unchanged
     replacement: "dict[str, Node] | list[Node] | _Scalar | None" = None
     # where the key is written, if that is not beside the value
     key_span: Span | None = None
 
     def get(self, *keys: str) -> "Node":
-        """Return a descendant, which is a null node if it is missing."""
+        """Return the node at nested keys. If a key is missing, the node's value is None."""
         node = self
         for key in keys:
             if node.replacement is None:
@@ -46,7 +47,7 @@ class Node:
 
     @property
     def value(self) -> Any:
-        """The scalar. For a map or list, only its type and emptiness are meaningful."""
+        """The node's value. Use `entries` or `items` to read the contents of a map or list."""
         if isinstance(self.replacement, _Scalar):
             return self.replacement.value
         return tree.get_value(self.document.data, self.path) if self.replacement is None else self.replacement
@@ -73,7 +74,7 @@ class Node:
 
     @property
     def unknown(self) -> Segment | None:
-        """The first unknown part of a scalar."""
+        """The scalar's first segment that cannot be evaluated, or None."""
         if isinstance(self.replacement, _Scalar):
             return next((segment for segment in self.replacement.segments if segment.text is None), None)
         return self.document.text.find_unknown(self.value)
@@ -92,7 +93,7 @@ class Node:
 
     @property
     def segments(self) -> list[Segment]:
-        """The scalar as located text."""
+        """The scalar's text as segments with source locations."""
         if isinstance(self.replacement, _Scalar):
             return list(self.replacement.segments)
         if isinstance(self.value, str) and self.path in self.document.value_spans:
@@ -101,7 +102,7 @@ class Node:
 
     @property
     def segment(self) -> Segment:
-        """The scalar as one segment, which is unknown if any part is."""
+        """The scalar's text as one segment, or its first unknown segment if it has any."""
         return self.unknown or Segment(self.text or "", self.value_span)
 
     @property
@@ -119,7 +120,7 @@ class Node:
         return replace(self, replacement=children)
 
     def with_scalar(self, segments: list[Segment], value: Any = None) -> "Node":
-        """Return the node with another scalar: `value` if given, otherwise the text of the segments."""
+        """Return a copy of the node that holds `value`, or the joined text of `segments` if `value` is None."""
         text = "".join(segment.text or "" for segment in segments)
         return replace(self, replacement=_Scalar(text if value is None else value, tuple(segments)))
 
@@ -139,7 +140,7 @@ class Node:
 
 
 def read_node(repository: Repository, name: str) -> Node:
-    """Parse a file with one document. A missing or invalid file gives a null node."""
+    """Return the root node of a single-document YAML file. Its value is None if the file is missing or invalid."""
     return Node(Document(name, read_segments(repository, name)))
 
 
@@ -154,7 +155,7 @@ def get_first_set(*nodes: Node) -> Node:
 
 
 def build_node_layers(node: Node) -> list[Layer]:
-    """Return a map of values, or a string of YAML, as layers: one for each file that contributes to it."""
+    """Convert a map of values or a YAML string to layers. A patched map yields one layer per source file."""
     if isinstance(node.value, str):
         return [parse_text_layer(node.document.name, node.segments)]
     if node.replacement is None:

@@ -244,7 +244,7 @@ def iter_schema_rows(key_schema: KeySchema) -> Iterator[tuple[str, str]]:
 
 
 def list_effective_values(key_schema: KeySchema, checked: CheckResult) -> list[tuple[KeyPath, Any, str]]:
-    """Return (path, value, origin) for the effective value, or for each non-default value in a section."""
+    """Return (path, value, origin) for a key's effective value, or for each non-default value in a section."""
     merged, path = checked.merged._replace(effective=redact_data(checked.merged.effective)), key_schema.path
     value = tree.get_value(merged.effective, path)
     if isinstance(value, list):
@@ -310,7 +310,7 @@ def format_json_or_yaml(value: Any) -> str:
 
 
 def _report_unknown_query(query: str) -> Finding:
-    """Return the finding for an unknown key or finding code, with suggestions."""
+    """Return the error for a query that matches no key or finding code, with suggestions."""
     if "-" in query and "." not in query:
         codes = [*rules.index_finding_kinds()]
         closest = suggest.find_closest_name(query, codes)

@@ -42,7 +42,7 @@ def find_affected_objects(path: KeyPath, effective: dict[str, Any]) -> list[tupl
 
 
 def iter_alternative_values(effective: Mapping[str, Any], path: KeyPath) -> Iterator[Any]:
-    """Yield a few values for a key that differ from its current value. Yield nothing for a section with defaults."""
+    """Yield a few sample values to try in place of a key's current value. Yield nothing for a section with defaults."""
     value, key_schema = tree.get_value(effective, path), find_key_by_path(path)
     node = key_schema.schema if key_schema is not None else {}
     if "properties" in node and "default" not in node:

@@ -14,12 +14,11 @@ from chartgen.schema.nodes import resolve_refs
 
 @dataclass(frozen=True, slots=True)
 class KeySchema:
-    """A key's dotted name, path, resolved schema and default.
+    """A key and its schema."""
 
-    For a key inside list items, `path` is the path of the list.
-    """
-
+    # the dotted name, such as `ingressGateways.gateways[].name`
     name: str
+    # for a chart key inside a list item, the path of the list
     path: KeyPath
     schema: Mapping[str, Any]
     default: Any
@@ -34,12 +33,12 @@ class KeySchema:
 
 
 def find_key_by_name(name: str) -> KeySchema | None:
-    """Look up a key by a name such as `server.replicas` or `ingressGateways.gateways[].name`; None if unknown."""
+    """Return the schema for a name such as `ingressGateways.gateways[].name`, or None if there is no such key."""
     return _find_key(split_key_name(name))
 
 
 def find_key_by_path(path: KeyPath) -> KeySchema | None:
-    """Look up the key at a values path; None if it is unknown."""
+    """Return the schema of the key at a values path, or None if there is no such key."""
     return _find_key(["[]" if isinstance(key, int) else key for key in path])
 
 

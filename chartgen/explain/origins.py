@@ -26,18 +26,17 @@ OBJECT_REFERENCE = re.compile(r"([A-Za-z]+)/([a-zA-Z0-9.-]+)")
 
 @dataclass(frozen=True, slots=True)
 class ObjectTrace:
-    """The values that produce an object or one of its fields, as (path, value, origin) rows.
-
-    For an object, `values` holds the non-default values that its template reads, and `default_count` counts the
-    defaults. For a field, `values` holds the values that affect the field. `transformed` has a row for each field that
-    a patch or flag changed.
-    """
+    """The values that produce a Kubernetes object or one of its fields."""
 
     name: str
     file: str
+    # empty if the whole object is traced
     field: str
+    # (path, value, origin) of each value that affects the field, or each non-default value that the object reads
     values: tuple[tuple[KeyPath, Any, str], ...]
+    # the number of default values that the object reads
     default_count: int = 0
+    # (path, value, origin) of each field that a patch, flag or extra manifest sets
     transformed: tuple[tuple[KeyPath, Any, str], ...] = ()
 
 
@@ -121,7 +120,10 @@ def _format_object_name(document: Document, effective: Mapping[str, Any]) -> str
 
 
 def _find_document(query: str, documents: Sequence[Document], effective: Mapping[str, Any]) -> Document:
-    """Return the object for a `Kind/name` query, in which the release prefix is optional."""
+    """Return the object for a `Kind/name` query, with or without the release prefix.
+
+    Raise `Rejected` unless exactly one object matches.
+    """
     kind, _, name = query.partition("/")
     same_kind = [document for document in documents if document.kind.lower() == kind.lower()]
     by_title = {_format_object_name(document, effective): document for document in same_kind}

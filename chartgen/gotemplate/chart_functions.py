@@ -33,7 +33,10 @@ _KNOWN_PATTERNS = {
 
 
 def call_chart_function(name: str, arguments: Sequence[Any], at: int) -> Any:
-    """Call a Helm function; `at` is the offset of the call in its template."""
+    """Call a Helm function that compiled charts use, falling back to `functions.call_function`.
+
+    `at` is the offset of the call in its template.
+    """
     match name, arguments:
         case "int", [value]:
             return _convert_to_int(value)
@@ -91,7 +94,7 @@ def _convert_to_int(value: Any) -> int:
         return int(value or 0)
     if isinstance(value, str) and re.fullmatch(r"0|-?[1-9][0-9]{0,17}", value):
         return int(value)
-    raise NotEvaluableError("an unusual integer")
+    raise NotEvaluableError("the value is not a number or a plain decimal string")
 
 
 def _parse_json(text: str) -> dict[str, Any]:
@@ -109,11 +112,11 @@ def _parse_yaml(text: str, expected_type: type) -> Any:
     try:
         data = source.read_text(text, "text", any_shape=True).data
     except Rejected:
-        raise NotEvaluableError("invalid or unusual YAML") from None
+        raise NotEvaluableError("the YAML is invalid or uses unsupported features") from None
     if data is None:
         return expected_type()
     if not isinstance(data, expected_type):
-        raise NotEvaluableError("YAML of another type")
+        raise NotEvaluableError("fromYaml requires a map, and fromYamlArray requires a list")
     return convert_to_go(data, in_list=True)
 
 

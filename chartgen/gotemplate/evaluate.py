@@ -1,6 +1,6 @@
-"""Compile-time evaluation of templates, with exactly the result that Helm would produce at install time.
+"""Build-time evaluation of templates, with exactly the result that Helm would produce at install time.
 
-Values are fixed at compile time, so most templates can be evaluated. Install-time data can be passed as placeholders,
+Values are fixed at build time, so most templates can be evaluated. Install-time data can be passed as placeholders,
 which only functions that do not inspect their strings accept. Other uses of placeholders, loops, variables and `define`
 blocks raise `NotEvaluableError`, which leaves the template to Helm.
 """
@@ -29,14 +29,13 @@ _HELM_ONLY_FIELDS: Mapping[tuple[str, ...], frozenset[str]] = {
 
 
 class HelmContext(NamedTuple):
-    """The known part of Helm's template context, and the output of the chart's named templates.
+    """The part of Helm's template context that is known at build time."""
 
-    `values` may contain null for a default that the user removed.
-    """
-
+    # may contain null for a default that the user removed
     values: Mapping[str, Any]
     release: Mapping[str, Any]
     chart: Mapping[str, Any]
+    # the output of each of the chart's named templates
     named_templates: Mapping[str, str]
 
 
@@ -49,12 +48,10 @@ class OutputFragment(NamedTuple):
 
 
 class Expansion(NamedTuple):
-    """The output of a template.
-
-    `missing` lists the unset paths that the template prints, with their offsets.
-    """
+    """The output of a template."""
 
     pieces: tuple[OutputFragment, ...]
+    # (path, template offset) of each unset value that the template prints
     missing: tuple[tuple[tuple[str, ...], int], ...]
 
     @property
@@ -77,7 +74,7 @@ def expand_template(template: go.ParsedTemplate, data: HelmContext) -> Expansion
     Raise `HelmExecutionError` if Helm would fail, and `NotEvaluableError` if only Helm can evaluate the template.
     """
     if template.defined:
-        raise NotEvaluableError("a template that defines templates")
+        raise NotEvaluableError("define and block cannot be evaluated at build time")
     root = make_root_context(data)
     evaluator = Evaluator(data.named_templates, root)
     evaluator.evaluate_nodes(template.nodes, root)
@@ -91,7 +88,7 @@ def make_root_context(data: HelmContext) -> PartialMap:
 
 @dataclass(slots=True)
 class Evaluator:
-    """The state of one evaluation, including its output so far."""
+    """Evaluates a Go template's nodes and collects their output in `pieces`."""
 
     named_templates: Mapping[str, str]
     root: Mapping[str, Any]
@@ -111,7 +108,7 @@ class Evaluator:
                 case go.BranchNode():
                     self._evaluate_branch(node, dot)
                 case go.JumpNode():
-                    raise NotEvaluableError("break or continue")
+                    raise NotEvaluableError("break and continue are not implemented")
                 case go.IncludeNode():
                     self.pieces.append(OutputFragment(self._get_named_output(node.name), node.at, is_literal=False))
 
@@ -127,7 +124,7 @@ class Evaluator:
     def _evaluate_branch(self, node: go.BranchNode, dot: Any) -> None:
         """Evaluate an `if` or `with` block. Raise `NotEvaluableError` for `range`."""
         if node.keyword == "range":
-            raise NotEvaluableError("a loop")
+            raise NotEvaluableError("range cannot be evaluated at build time")
         missing_count = len(self.missing)
         value = self._evaluate_pipeline(node.pipeline, dot)
         # a condition is not printed, so it may be unset
@@ -140,12 +137,12 @@ class Evaluator:
     def _get_named_output(self, name: str) -> str:
         """Return the output of one of the chart's named templates."""
         if name not in self.named_templates:
-            raise NotEvaluableError(f"the template {name}")
+            raise NotEvaluableError(f"the output of the named template {name} is unknown")
         return self.named_templates[name]
 
     def _evaluate_pipeline(self, pipeline: go.PipelineNode, dot: Any) -> Any:
         if pipeline.variables:
-            raise NotEvaluableError("a variable")
+            raise NotEvaluableError("variables cannot be evaluated at build time")
         piped: tuple[Any, ...] = ()
         for command in pipeline.commands:
             piped = (self._evaluate_command(command, dot, piped),)

@@ -1,4 +1,4 @@
-"""The Helm template functions that are common in values. Templates that call any other are left to Helm."""
+"""The Helm template functions that are common in values. A template that calls any other function is left to Helm."""
 
 import json
 import re
@@ -41,6 +41,7 @@ def call_function(name: str, arguments: Sequence[Any], at: int) -> Any:
 
 
 def _require_value(message: str, value: Any) -> Any:
+    """Implement `required`: return the value, or abort with `message` if the value is nil or an empty string."""
     if not isinstance(message, str):
         raise NotEvaluableError("a message that is not a string")
     if value is None or value == "":
@@ -49,7 +50,7 @@ def _require_value(message: str, value: Any) -> Any:
 
 
 def replace_substring(old: str, new: str, text: str) -> str:
-    """Implement Helm's `replace_substring`. Raise `NotEvaluableError` if the result may be too long."""
+    """Implement Helm's `replace`. Raise `NotEvaluableError` if the result may be too long."""
     if len(text) * (1 + len(new)) > _MAX_STRING_LENGTH:
         raise NotEvaluableError("the result is too long")
     return text.replace(old, new)
@@ -87,13 +88,13 @@ def _format_printf(pattern: str, *values: Any) -> str:
 
 def _truncate_string(length: int, text: str) -> str:
     if type(length) is not int or length < 0 or not isinstance(text, str) or not text.isascii():
-        raise NotEvaluableError("trunc with a negative length, or with a non-ASCII or install-time string")
+        raise NotEvaluableError("trunc requires a non-negative integer and an ASCII string known at build time")
     return text[:length]
 
 
 def _indent_on_new_line(spaces: int, text: str) -> str:
     if type(spaces) is not int or not 0 <= spaces <= 100 or not isinstance(text, str):
-        raise NotEvaluableError("an unusual indentation")
+        raise NotEvaluableError("indent requires a width from 0 to 100 and a string")
     return ("\n" + text).replace("\n", "\n" + " " * spaces)
 
 
@@ -111,12 +112,12 @@ def _is_equal(left: Any, right: Any) -> bool:
 
 
 def get_map_entry(mapping: Any, key: Any, default: Any = None) -> Any:
-    """Look up a key in a map, falling back to `default`.
+    """Return a map's value for a key, or `default` if the key is missing.
 
-    Raise `NotEvaluableError` if the map or the key is not fully known at compile time.
+    Raise `NotEvaluableError` if an argument has the wrong type, or if a key is not known at build time.
     """
     if not isinstance(mapping, dict) or not isinstance(key, str) or has_incomplete_keys(mapping) or is_incomplete(key):
-        raise NotEvaluableError("the key is only known at install time")
+        raise NotEvaluableError("this map lookup cannot be evaluated at build time")
     return mapping.get(key, default)
 
 

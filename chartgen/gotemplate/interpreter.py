@@ -55,7 +55,7 @@ class _ChartInterpreter(Evaluator):
     def render_text(self, text: str, dot: Any) -> str:
         template = parse_template(text)
         if template.defined:
-            raise NotEvaluableError("a template that defines templates")
+            raise NotEvaluableError("define and block are supported only in helper files")
         return self._render_nodes(template.nodes, dot)
 
     def _render_nodes(self, nodes: Sequence[go.Node], dot: Any) -> str:
@@ -117,7 +117,7 @@ class _ChartInterpreter(Evaluator):
         self.variables = self.variables.parents
 
     def _assign_variables(self, pipeline: go.PipelineNode, *values: Any) -> None:
-        """Assign the trailing values to the pipeline's variables, so that `range $item` ignores the key."""
+        """Assign the last `values` to the pipeline's variables: `range $k, $v` takes two, and `range $v` only one."""
         for name, value in zip(reversed(pipeline.variables), reversed(values), strict=False):
             scopes = (scope for scope in self.variables.maps if not pipeline.is_assignment or name in scope)
             next(scopes, self.variables)[name] = value
@@ -129,7 +129,7 @@ class _ChartInterpreter(Evaluator):
         if isinstance(operand, go.VariableNode) and operand.name in self.variables:
             return self.variables[operand.name]
         if isinstance(operand, go.VariableNode) or (isinstance(operand, go.PipelineNode) and operand.variables):
-            raise NotEvaluableError("a variable in parentheses")
+            raise NotEvaluableError("the variable is undefined or is declared inside parentheses")
         return Evaluator._evaluate_operand(self, operand, dot)
 
     def _convert_value(self, value: Any) -> Any:
@@ -153,4 +153,4 @@ def _list_range_items(value: Any) -> list[tuple[Any, Any]]:
         return sorted(value.items())
     if isinstance(value, list) or value is None:
         return [*enumerate(value or ())]
-    raise NotEvaluableError("a loop over something other than a list or a map")
+    raise NotEvaluableError("range requires a list, or a map whose keys are known")

@@ -32,13 +32,11 @@ _WORD_TERMINATORS = _SPACE + ".,|:)("
 
 
 class Token(NamedTuple):
-    """A token at offset `at` of a template.
+    """A token of a Go template."""
 
-    `kind` is a group name in `_TOKEN`, `text` between actions, `begin` for `{{`, `end` for `}}`, or "" at the end of
-    input. An `end` token has the offset of its action, for errors about something missing.
-    """
-
+    # a group name in `_TOKEN`, `text` between actions, `begin` for `{{`, `end` for `}}`, or "" at the end of input
     kind: str
+    # the offset in the template; for an `end` token, the offset of the action's `{{`
     at: int
     text: str = ""
     after_space: bool = False

@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 
 
 class TextNode(NamedTuple):
-    """Text between actions. Trim markers are applied, comments removed."""
+    """Literal text between actions, after trim markers are applied."""
 
     at: int
     text: str
@@ -20,13 +20,13 @@ class LiteralNode(NamedTuple):
 
 
 class DotNode(NamedTuple):
-    """`.`, the current value."""
+    """The dot (`.`), which refers to the current value."""
 
     at: int
 
 
 class VariableNode(NamedTuple):
-    """`$name`, or `$` for the value that the template was called with."""
+    """A variable reference: `$name`, or `$` for the template's argument."""
 
     at: int
     name: str
@@ -40,22 +40,21 @@ class CallNode(NamedTuple):
 
 
 class FieldNode(NamedTuple):
-    """A field chain such as `.a.b` on the operand `receiver`, which is `DotNode` for a bare `.a.b`."""
+    """A field chain such as `.a.b` or `$x.a`."""
 
     at: int
+    # the operand whose fields are read; a `DotNode` for `.a.b`
     receiver: "Operand"
     names: tuple[str, ...]
 
 
 class PipelineNode(NamedTuple):
-    """Commands separated by `|`, and the variables that receive the result.
-
-    `is_assignment` is true for `=` and false for `:=`.
-    """
+    """Commands separated by `|`, and the variables that receive the result."""
 
     at: int
     commands: tuple[tuple["Operand", ...], ...]
     variables: tuple[str, ...] = ()
+    # true for `=`, false for `:=`
     is_assignment: bool = False
 
 
@@ -63,14 +62,14 @@ Operand = LiteralNode | DotNode | VariableNode | CallNode | FieldNode | Pipeline
 
 
 class ActionNode(NamedTuple):
-    """`{{ pipeline }}`."""
+    """An action of the form `{{ pipeline }}`, which prints a value or sets a variable."""
 
     at: int
     pipeline: PipelineNode
 
 
 class BranchNode(NamedTuple):
-    """`if`, `with` or `range`."""
+    """An `if`, `with` or `range` block."""
 
     at: int
     keyword: str
@@ -88,7 +87,7 @@ class IncludeNode(NamedTuple):
 
 
 class JumpNode(NamedTuple):
-    """`break` or `continue`."""
+    """A `break` or `continue` action."""
 
     at: int
 

@@ -27,12 +27,13 @@ def parse_template(text: str, *, allow_unknown_functions: bool = False) -> go.Pa
 
 @dataclass(slots=True)
 class _TemplateParser:
-    """A recursive descent parser over a template's tokens. `variables` holds the names in scope."""
+    """A recursive descent parser for a Go template's tokens."""
 
     tokens: Sequence[Token]
     # other tools have functions that Helm lacks
     allow_unknown_functions: bool
     position: int = 0
+    # the names of the variables in scope
     variables: list[str] = field(default_factory=lambda: ["$"])
     range_depth: int = 0
     depth: int = 0
@@ -98,7 +99,7 @@ class _TemplateParser:
             raise GoTemplateSyntaxError(f"{token.text} cannot follow {keyword}", token.at)
 
     def parse_action(self, keyword: str, at: int) -> go.Node:
-        """Parse the action at `at` from after its keyword, including the body if the action opens a block."""
+        """Parse the rest of an action whose keyword was already consumed, including the body of a block."""
         match keyword:
             case "":
                 return go.ActionNode(at, self.parse_pipeline())

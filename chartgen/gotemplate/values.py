@@ -12,11 +12,14 @@ NO_VALUE = "<no value>"
 
 
 class PartialMap(dict[str, Any]):
-    """A built-in Helm map, such as `.Release`, with only the entries known at compile time."""
+    """A built-in Helm map, such as `.Release`, with only the entries that are known at build time."""
 
 
 def convert_to_go(value: Any, *, in_list: bool = False) -> Any:
-    """Convert values to what a template sees: numbers become floats, and null entries outside lists are dropped."""
+    """Convert values as Helm passes them to a template: integers become floats, and null map entries are dropped.
+
+    Null entries are kept inside lists, and everywhere if `in_list` is true.
+    """
     if isinstance(value, Mapping):
         return {key: convert_to_go(item, in_list=in_list) for key, item in value.items() if in_list or item is not None}
     if isinstance(value, list):
@@ -41,7 +44,7 @@ def has_incomplete_keys(value: Mapping[str, Any]) -> bool:
 def format_go_scalar(value: Any) -> str:
     """Format a scalar as Go's %v does. Raise `NotEvaluableError` for a list or map."""
     if isinstance(value, (list, dict)):
-        raise NotEvaluableError("printing a list or map")
+        raise NotEvaluableError("printing a list or map is not implemented")
     if value is None:
         return "<nil>"
     return str(value) if type(value) is int else format_go_value(value)

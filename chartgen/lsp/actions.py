@@ -59,7 +59,7 @@ def _is_in_range(analysis: DocumentAnalysis, span: Span, selection: lsp.Range) -
 
 
 def _make_fix_actions(analysis: DocumentAnalysis, finding: Finding) -> Iterator[lsp.CodeAction]:
-    """Yield an action for each fix of a finding. An unsafe fix states its risk and is never preferred."""
+    """Yield a quick fix for each fix of a finding. An unsafe fix shows its risk in the title and is never preferred."""
     fixes = fix.list_fixes([finding])
     for candidate, new_text, risk in _iter_fix_edits(analysis, finding):
         if edit := _make_workspace_edit(analysis, new_text):
@@ -70,7 +70,7 @@ def _make_fix_actions(analysis: DocumentAnalysis, finding: Finding) -> Iterator[
 
 
 def _iter_fix_edits(analysis: DocumentAnalysis, finding: Finding) -> Iterator[tuple[Fix, str, str]]:
-    """Yield each fix of a finding, the text with that fix, and its risk."""
+    """Yield (fix, fixed text, risk) for each of a finding's applicable fixes. The risk is "" for a safe fix."""
     if analysis.deployments is not None:
         for candidate, text, risk in DocumentFixer(analysis.deployments, analysis.options).iter_fix_edits(finding):
             yield candidate, _restore_line_endings_and_bom(analysis.text, text), risk
@@ -105,9 +105,9 @@ def _make_quick_fix(
 
 
 def _make_workspace_edit(analysis: DocumentAnalysis, new_text: str) -> lsp.WorkspaceEdit | None:
-    """Return the edit that turns a document's readable text into `new_text`.
+    """Return the LSP edit that turns `analysis.parsed.text` into `new_text`.
 
-    Return None if nothing changes, or if the edit overlaps unreadable lines, which are blank in the readable text.
+    Return None if nothing changes, or if the edit touches a line that was skipped because it cannot be parsed.
     """
     readable = DocumentText(analysis.parsed.text, analysis.text.codec)
     readable_lines, document_lines = readable.split_lines(), analysis.text.split_lines()

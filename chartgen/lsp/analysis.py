@@ -35,16 +35,14 @@ from chartgen.values.source import Source
 
 @dataclass(frozen=True, slots=True)
 class ClientSettings:
-    """A client's settings.
+    """The settings that the editor sends to the language server."""
 
-    `files` is `auto` (only this chart's values files) or `all`. `base` lists files that are layered below every other
-    file, relative to the build file's directory.
-    """
-
+    # which files to check: `auto` (only Consul values files) or `all`
     files: str = "auto"
     strict: bool = True
     consul: str | None = None
     kube_version: str | None = None
+    # values files to merge below every other file, relative to the build file's directory
     base: tuple[str, ...] = ()
 
 
@@ -63,14 +61,14 @@ def parse_client_settings(payload: Any) -> ClientSettings:
 
 @dataclass(frozen=True, slots=True)
 class ProjectContext:
-    """A file's project context: the build file, its directory, and the charts that use the file as a layer.
+    """The chartgen project that a file belongs to."""
 
-    `name` is the file's path relative to that directory.
-    """
-
+    # the directory of the nearest build file, or else the workspace root
     directory: Path
     build_file: BuildFile
+    # the file's path relative to `directory`
     name: str
+    # the charts that use the file as a values file
     builds: tuple[Build, ...] = ()
 
 
@@ -95,10 +93,13 @@ def find_project_context(file: Path, roots: Sequence[Path]) -> ProjectContext:
 
 @dataclass(frozen=True, slots=True)
 class SurroundingLayers:
-    """The layers below and above a document, and the findings about layers that cannot be read."""
+    """The other values sources that are merged with a document."""
 
+    # sources that the document overrides
     below: tuple[Source, ...] = ()
+    # sources that override the document
     above: tuple[Source, ...] = ()
+    # errors from reading the sources
     findings: tuple[Finding, ...] = ()
 
 
@@ -147,7 +148,7 @@ def _build_options(context: ProjectContext, settings: ClientSettings) -> Options
 
 
 def _inspect_target(context: ProjectContext) -> tuple[TargetCandidate, ...]:
-    """Return a document's target candidates from the build file and previously built charts."""
+    """Return the candidate Consul versions and other build targets from the build file and previously built charts."""
     finder = TargetFinder(context.build_file, str(context.directory))
     return tuple(finder.inspect_files([str(context.directory / context.name)]))
 
@@ -159,24 +160,24 @@ def _find_common_value(chart_values: Sequence[str | None]) -> str | None:
 
 @dataclass(frozen=True, slots=True)
 class DocumentAnalysis:
-    """A document's values and findings.
-
-    `checked` is None if the document was not checked as a values file. `values` falls back to the last readable state
-    where the text is currently unreadable. `consul` is the targeted Consul version. `is_consul_values` is false for
-    anything but a values file of this chart. A fix is assessed against `release`, or against `deployments` with
-    `options` if the findings come from deployments.
-    """
+    """The result of parsing and checking an open document."""
 
     project: ProjectContext
     text: DocumentText
     parsed: PartialParse
+    # None if the document was not checked as a values file
     checked: CheckResult | None
     findings: tuple[Finding, ...]
     layers: SurroundingLayers = SurroundingLayers()
+    # whether the document is a Consul values file or chartgen.yaml
     is_consul_values: bool = True
+    # the document's values, with the last readable value for each line that cannot be parsed
     values: Source | None = None
+    # the target Consul version
     consul: str | None = None
+    # used to decide whether a fix is safe for a running release
     release: ReleaseContext | None = None
+    # set if the findings come from deployments; replaces `release`, together with `options`
     deployments: DocumentDeployments | None = None
     options: Options = field(default_factory=Options)
 
@@ -188,7 +189,7 @@ class DocumentAnalysis:
 
     @property
     def source(self) -> Source | None:
-        """The document's own values."""
+        """The values parsed from the current text, without other layers or restored values."""
         return self.parsed.source
 
 
@@ -199,9 +200,10 @@ def analyze_document(
     before: DocumentAnalysis | None = None,
     deployments: DocumentDeployments | None = None,
 ) -> DocumentAnalysis:
-    """Parse and check a text. `before` is the document's previous analysis.
+    """Parse and check a document. `before` is the document's previous analysis.
 
-    The client's `base` setting and chartgen.yaml take precedence over the deployments that read a values file.
+    If the client's `base` setting or chartgen.yaml applies to a values file, deployments that read the file are
+    ignored.
     """
     is_configured = bool(context.builds or (settings.base and deployments and deployments.split_layers()))
     if deployments is not None and deployments.deployments and not is_configured:

@@ -26,9 +26,9 @@ def check_build_file(text: str, name: str, directory: Path) -> tuple[Finding, ..
 
 
 def find_build_file_key(path: KeyPath) -> KeySchema | None:
-    """Look up the key at a path (the whole file for an empty path); None if it is unknown.
+    """Return the schema of the chartgen.yaml key at a path, or None if there is no such key.
 
-    Keys under `set` are chart values and may be dotted paths.
+    An empty path means the whole file. Keys under `set` are chart values and may be dotted paths.
     """
     node: Any = bundle.load_table("chartgen.schema")
     for depth, key in enumerate(path):

@@ -1,4 +1,4 @@
-"""Complete keys with their defaults, a key's values, and key names from other charts."""
+"""Provide completions for keys and values, including key names that are familiar from other charts."""
 
 import json
 import re
@@ -76,7 +76,7 @@ def _complete_value(
 def _suggest_keys(
     analysis: DocumentAnalysis, parent: KeyPath, edit_range: lsp.Range, *, has_value: bool
 ) -> Iterator[lsp.CompletionItem]:
-    """Yield the keys that a map accepts, omitting existing keys unless the line already has a value."""
+    """Yield completions for a map's keys, omitting deprecated keys and, unless `has_value`, keys that already exist."""
     key_schema = analysis.find_key(parent)
     if key_schema is None:
         return

@@ -11,7 +11,7 @@ from chartgen.rewrite.fix import list_fixes
 
 
 class DocumentFixer:
-    """Fixes the deployments of a document without editing any other file. Its texts have LF line endings."""
+    """Applies fixes to one document of a deployment, without editing other files. Results have LF line endings."""
 
     def __init__(self, document: DocumentDeployments, options: Options) -> None:
         self._name, self._snapshot = document.name, document.snapshot

@@ -18,9 +18,11 @@ from chartgen.values.source import Source
 
 
 class DocumentDeployments(NamedTuple):
-    """A document's name in its repository, and a snapshot that has the unsaved text."""
+    """An open document's view of the deployments in its repository."""
 
+    # the document's file name in the repository
     name: str
+    # includes the unsaved text of open documents
     snapshot: Snapshot
     # whether the document holds the values of another chart's release
     is_foreign: bool = False
@@ -31,7 +33,10 @@ class DocumentDeployments(NamedTuple):
         return self.snapshot.list_deployments([self.name])
 
     def split_layers(self) -> tuple[tuple[Source, ...], tuple[Source, ...]] | None:
-        """Return the first deployment's sources below and above the document, or None unless it is a values file."""
+        """Return the values sources with lower and higher precedence than the document.
+
+        Use the first deployment that reads the document as a plain values file. Return None if there is none.
+        """
         for deployment in self.deployments:
             # as maps, because an assignment fails if it conflicts with what the user is typing
             sources = tuple(layer.source._replace(edits=()) for layer in deployment.layers)
@@ -41,7 +46,7 @@ class DocumentDeployments(NamedTuple):
         return None
 
     def iter_findings(self, options: Options, local_name: str) -> Iterator[Finding]:
-        """Yield the findings of the deployments. In their spans, the document is named `local_name`."""
+        """Yield the deployments' findings, with the document's file name replaced by `local_name` in each span."""
         for finding in merge_findings([check_deployment(deployment, options) for deployment in self.deployments]):
             yield self.rename_spans(finding, local_name)
 

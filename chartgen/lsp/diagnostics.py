@@ -76,14 +76,14 @@ def _make_diagnostic(analysis: DocumentAnalysis, finding: Finding, local_span: S
 
 
 def format_message(finding: Finding) -> str:
-    """Format a finding's message and details, without source lines."""
+    """Format a finding's message and details as the text of an LSP diagnostic."""
     details = [row for row in report.list_finding_details(finding) if row[0] != "found"]
     rows = [f"{label}: {text}" for label, text in (*details, *report.list_part_hints(finding))]
     return "\n".join([finding.message, *rows])
 
 
 def _list_related_spans(finding: Finding, local_span: Span | None) -> list[tuple[Span, str]]:
-    """Return (span, label) for a finding's other locations and its nested findings."""
+    """Return (span, label) for each location of a finding other than `local_span`, and for each nested finding."""
     role = "the error starts here" if finding.code == "yaml-syntax" else "conflicting value"
     related = [(span, role) for span in finding.spans if span != local_span]
     related += [(span, part.hint or part.message) for part in finding.parts for span in part.spans[:1]]

@@ -37,7 +37,7 @@ def describe_key_at(analysis: DocumentAnalysis, line: int, column: int) -> tuple
 
 
 def _describe_charts(analysis: DocumentAnalysis) -> str:
-    """Describe the charts that use the document as a layer."""
+    """Return a sentence that lists the charts that use the document as a values file, or "" if there are none."""
     names = [build.name for build in analysis.project.builds]
     if len(names) < 2:
         return f"Used by chart `{names[0]}`" if names else ""

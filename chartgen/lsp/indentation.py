@@ -1,4 +1,4 @@
-"""Infer the path of a line from its indentation, which works even if the text does not parse."""
+"""Infer a line's key path from its indentation, even if the YAML is invalid."""
 
 import re
 from collections.abc import Iterator, Sequence

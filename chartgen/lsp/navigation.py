@@ -19,12 +19,14 @@ _ANCHOR_NAME = re.compile(r"[0-9A-Za-z_-]+")
 
 @dataclass(frozen=True, slots=True)
 class AnchorOccurrence:
-    """An anchor or alias and its location. An anchor and its aliases share a `group`."""
+    """One occurrence of a YAML anchor or alias."""
 
     name: str
     is_anchor: bool
+    # the offset of the name, after `&` or `*`
     start: int
     range: lsp.Range
+    # shared by an anchor and its aliases; -1 for an alias without an anchor
     group: int
 
 

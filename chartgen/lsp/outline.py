@@ -82,7 +82,7 @@ def _format_item_label(value: Any, index: int, secrets: Sequence[Secret]) -> str
 
 
 def _preview_scalar(scalar: Any, secrets: Sequence[Secret]) -> str:
-    """Return the beginning of a scalar, or only its length if it contains a secret."""
+    """Return up to 60 characters of a scalar's first line, or only the scalar's length if it contains a secret."""
     if any(secret.start < scalar.end_mark.index and scalar.start_mark.index < secret.end for secret in secrets):
         return format_redacted_length(len(scalar.value))
     return str(scalar.value)[:60].split("\n")[0]

@@ -101,7 +101,7 @@ class ValuesLanguageServer(LanguageServer):
         self.schedule_all_checks()
 
     async def request_settings(self) -> None:
-        """Request the client's settings if it supports `workspace/configuration`, and recheck on a change."""
+        """Fetch the client's settings, if supported, and recheck all open documents if the settings changed."""
         if not get_capability(self.client_capabilities, "workspace.configuration"):
             return
         item = lsp.ConfigurationItem(section="chartgen")

@@ -26,21 +26,21 @@ _ANCHOR = re.compile(r"&([^\s\[\]{},]+)")
 
 @dataclass(frozen=True, slots=True)
 class PartialParse:
-    """The readable values in a text, and the findings for the rest.
+    """The result of parsing a values file while skipping its invalid lines."""
 
-    Unreadable lines are blank in `text`. `unreadable_paths` holds the paths of their values, or None if they are
-    unknown. `has_lost_section` is true if one of those lines may be the key of a section.
-    """
-
+    # None if nothing can be parsed
     source: Source | None
+    # the text with the skipped lines blanked
     text: str
     findings: tuple[Finding, ...] = ()
+    # the key paths of the skipped values; None if no line was skipped or nothing can be parsed
     unreadable_paths: frozenset[KeyPath] | None = None
+    # whether a skipped line may be a top-level key
     has_lost_section: bool = False
 
 
 def parse_tolerantly(text: str, name: str) -> PartialParse:
-    """Parse as much of a text as possible."""
+    """Parse a values file, skipping the lines that are not valid YAML."""
     try:
         return PartialParse(source.read_text(text, name), text)
     except Rejected as rejected:
@@ -172,7 +172,7 @@ def _find_unreadable_lines(lines: Sequence[str], name: str) -> tuple[set[int], l
 
 
 def _choose_lines_to_skip(lines: Sequence[str], margin: int) -> set[int]:
-    """Return the lines to skip so that a section parses, or all lines if skipping a few is not enough."""
+    """Return the line numbers to skip so that a section parses, or all line numbers if a few are not enough."""
     skipped: set[int] = set()
 
     def measure_progress(number: int) -> int:

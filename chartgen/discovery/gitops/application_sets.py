@@ -23,7 +23,7 @@ _MAX_APPLICATIONS = 1_000
 
 
 def expand_application_set(repository: Repository, spec: Node) -> Iterator[Node]:
-    """Yield the template of an ApplicationSet once for each set of parameters."""
+    """Yield the Application that an ApplicationSet generates for each set of generator parameters."""
     expander = _GeneratorExpander(repository, is_go_template=spec.get("goTemplate").value is True)
     for generator in spec.get("generators").items:
         template = spec.get("template")
@@ -43,6 +43,8 @@ def _apply_template_patch(application: Node, patch: Node) -> Node:
 
 
 class _GeneratorExpander:
+    """Runs an ApplicationSet's generators and substitutes their parameters into templates."""
+
     def __init__(self, repository: Repository, *, is_go_template: bool) -> None:
         self._repository, self._is_go_template = repository, is_go_template
 
@@ -66,7 +68,10 @@ class _GeneratorExpander:
         return node.rewrite_strings("{{", expand_string)
 
     def generate_parameters(self, generator: Node) -> Iterator[Parameters]:
-        """Yield the parameters of each Application, or one empty set if the repository does not determine them."""
+        """Yield a generator's parameters for each Application.
+
+        A generator that needs a cluster or an API yields one set of parameters, which contains only its `values`.
+        """
         if elements := generator.get("list", "elements").items:
             yield from (element.entries for element in elements)
         elif len(factors := generator.get("matrix", "generators").items) == 2:
@@ -123,6 +128,7 @@ def _select_paths(paths: list[PurePosixPath], rules: Node) -> list[PurePosixPath
 
 
 def _build_path_parameters(directory: PurePosixPath) -> Parameters:
+    """Return the `path` parameters that Argo CD's `git` generator provides for a directory."""
     return {
         "path": str(directory),
         "basename": directory.name,

@@ -92,7 +92,7 @@ def _identify_chart(repository: Repository, source: Node) -> Chart:
 
 
 def _resolve_values_files(repository: Repository, path: Node, chart: Chart) -> list[str | None]:
-    """Return the files that an entry of `valueFiles` names. None is a file in another repository."""
+    """Return the files that a `valueFiles` path or glob matches, or `[None]` if the entry cannot be resolved."""
     text = path.text or ""
     if not text or "://" in text or "$ARGOCD_" in text:
         return [None]
@@ -110,7 +110,7 @@ def _resolve_values_files(repository: Repository, path: Node, chart: Chart) -> l
 
 
 def _read_parameters(helm: Node) -> Iterator[Layer]:
-    """Yield the parameters in Helm's order: `--set`, `--set-string`, `--set-file`. The last of equal names wins."""
+    """Yield a layer for each Helm parameter, in Helm's precedence order: `--set`, `--set-string`, `--set-file`."""
     parameters = {
         (parameter.get("forceString").value is True, parameter.get("name").text): parameter
         for parameter in helm.get("parameters").items
@@ -126,6 +126,6 @@ def _read_parameters(helm: Node) -> Iterator[Layer]:
 def _escape_parameter_value(value: Segment) -> Segment:
     """Escape commas as Argo CD does. A value that uses a build environment variable becomes unknown."""
     if value.text is None or re.search(r"\$\{?(?:ARGOCD|KUBE)_", value.text):
-        return Segment(None, value.span, value.reason or "Argo CD substitutes its build environment")
+        return Segment(None, value.span, value.reason or "the value uses an Argo CD build environment variable")
     is_list = value.text.startswith("{") and value.text.endswith("}")
     return value if is_list else value._replace(text=re.sub(r"(?<!\\),", r"\\,", value.text))

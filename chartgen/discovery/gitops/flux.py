@@ -37,7 +37,7 @@ def read_deployments(repository: Repository) -> Discovery:
 
 
 class _HelmRelease:
-    """A HelmRelease in one build."""
+    """A reader for one Flux HelmRelease, with the patches and variables of the Kustomization that applies it."""
 
     def __init__(self, objects: FluxObjects, build: Build, item: KubernetesObject) -> None:
         self._objects, self._build, self._item, self._repository = objects, build, item, objects.repository
@@ -86,7 +86,7 @@ class _HelmRelease:
         return f"{name[:40]}-{hashlib.sha256(name.encode()).hexdigest()[:12]}"
 
     def _find_chart(self) -> tuple[Node, KubernetesObject | None]:
-        """Return the spec of the HelmChart, whether it is inline or an object, and the source of the chart."""
+        """Return the HelmChart spec (inline or from `chartRef`) and the chart's source object, if it is found."""
         spec, namespace = self._spec.get("chart", "spec"), None
         if referenced := self._find_object(self._spec.get("chartRef")):
             if referenced.kind != "HelmChart":
@@ -120,6 +120,7 @@ class _HelmRelease:
         return [file for file in files if file.is_set]
 
     def _find_chart_file(self, file: Node) -> str | None:
+        """Return the repository file for a `valuesFiles` entry, or None if it is missing or in a packaged chart."""
         is_packaged = self._chart_spec.get("sourceRef", "kind").text == "HelmRepository"
         return (
             find_path_from_root(self._repository, file.text, file.document.name)
@@ -160,7 +161,7 @@ def _get_values_key(reference: Node) -> str:
 
 
 def _build_target_layer(reference: Node, segments: list[Segment]) -> Layer:
-    """Return the layer that assigns an entry to `targetPath`. Quotes around the entry make it a string."""
+    """Return the layer for a `valuesFrom` entry that has a `targetPath`. A quoted value is assigned as a string."""
     key, value = reference.get("targetPath").segment, reference.with_scalar(segments).segment
     is_sensitive = reference.get("kind").text == "Secret"
     if reference.get("literal").value is True:

@@ -21,9 +21,10 @@ _GROUPS = {
 
 
 class Build(NamedTuple):
-    """Objects that are applied together, and the Flux Kustomization that applies them, if the repository has it."""
+    """A group of Kubernetes objects that Flux applies together."""
 
     objects: Objects
+    # the Flux Kustomization that applies the objects, if it is in the repository
     kustomization: KubernetesObject | None = None
 
 
@@ -49,7 +50,10 @@ class FluxObjects:
                     self._by_name.setdefault((item.kind, name), []).append((build, item))
 
     def find_object(self, reference: Node, namespace: str | None, build: Build) -> KubernetesObject | None:
-        """Return the nearest object that a reference names, or None if it is missing or ambiguous."""
+        """Return the object that a reference names, or None if the object is missing or ambiguous.
+
+        Search `build` first, then the builds of the same cluster, and then the whole repository.
+        """
         candidates = self._by_name.get((reference.get("kind").text, reference.get("name").text), [])
         namespace = reference.get("namespace").text or namespace
         for named in (
@@ -78,7 +82,7 @@ class FluxObjects:
         return variables._replace(values={**variables.values, **{key: node.segment for key, node in inline.items()}})
 
     def _read_variable_source(self, source: KubernetesObject) -> Iterator[tuple[str, Segment]]:
-        """Yield (name, value) for each entry of a ConfigMap or Secret. A Secret's values are unknown."""
+        """Yield (name, value) for each ConfigMap or Secret entry. Secret and multiline values are unknown."""
         for key in (*source.node.get("data").entries, *source.node.get("stringData").entries):
             segments = Variables().substitute_text(self.read_data_entry(source, key) or [])
             # a Secret's text must not reach the report
@@ -91,7 +95,7 @@ class FluxObjects:
             )
 
     def read_data_entry(self, source: KubernetesObject, key: str) -> list[Segment] | None:
-        """Return an entry of a ConfigMap or Secret, or None if it is missing or encrypted."""
+        """Return the text of a ConfigMap or Secret entry, or None if it is missing, encrypted or cannot be decoded."""
         if name := get_generator_file(source, key):
             return read_segments(self.repository, name)
         plain, entry = source.node.get("stringData", key), source.node.get("data", key)
@@ -107,7 +111,7 @@ class FluxObjects:
 
 
 def get_generator_file(source: KubernetesObject, key: str) -> str | None:
-    """Return the file from which kustomize generates an entry of a ConfigMap or Secret."""
+    """Return the file from which kustomize generates a ConfigMap or Secret entry, or None if there is none."""
     return source.node.get("stringData", key, "file").text
 
 

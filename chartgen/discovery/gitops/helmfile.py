@@ -75,7 +75,7 @@ def _read_releases(state: HelmfileState) -> Iterator[Release]:
 
 
 def _inherit_templates(state: HelmfileState, entry: Node, parents: tuple[str, ...] = ()) -> Node:
-    """Complete a release with the templates that it inherits. Inherited lists come before its own items."""
+    """Return a release entry merged with the templates that it inherits. Inherited list items come first."""
     fields = dict(entry.entries)
     for parent in reversed(entry.get("inherit").items):
         name = parent.get("template").text or ""
@@ -169,7 +169,7 @@ class _HelmfileRelease:
             yield from _read_assignment(item, is_string=True)
 
     def _find_unknown_sources(self) -> Iterator[Layer]:
-        """Yield a layer for each template that may add entries to the release or to its lists of values."""
+        """Yield an unknown layer for each unevaluated template expression that may add values to the release."""
         lists = [self._entry.get(key) for key in ("values", "valuesTemplate", "set", "setTemplate", "setString")]
         for node in (self._entry, *lists):
             if node.unknown:
@@ -190,7 +190,7 @@ class _HelmfileRelease:
 
 
 def _read_assignment(item: Node, *, is_string: bool) -> Iterator[Layer]:
-    """Yield the layer for an entry of `set`. helmfile escapes commas and braces, and drops empty values."""
+    """Yield the layer for a `set` or `setString` entry, or nothing if the entry's value is empty."""
     value, items = item.get("value"), item.get("values")
     if value.unknown or value.text:
         segment = value.segment._replace(text=value.text and _escape_set_value(value.text))

@@ -1,4 +1,4 @@
-"""Load a helmfile for one environment: its parts, bases, environment values and nested helmfiles."""
+"""Load a helmfile for one environment: its YAML documents, bases, environment values and nested helmfiles."""
 
 import re
 from collections.abc import Iterable, Iterator
@@ -21,9 +21,10 @@ _RELEASE_FIELDS = {name: f"{{{{ .Release.{name} }}}}" for name in ("Name", "Name
 
 @dataclass
 class HelmfileState:
-    """A helmfile in one environment. Its paths are relative to `directory`, even in bases."""
+    """A helmfile, loaded for one environment."""
 
     repository: Repository
+    # the directory that all relative paths start from, including paths in bases
     directory: str
     environment: str
     # the `values` that a parent helmfile passes
@@ -47,19 +48,19 @@ class HelmfileState:
         }
 
     def resolve_files(self, path: Node) -> list[str | None]:
-        """Return the files that a path or glob names. None is a remote or unknown file."""
+        """Return the files that a path or glob matches, or `[None]` if the path is remote or unknown."""
         name = self.repository.resolve(self.directory, path.text) if path.text and "::" not in path.text else None
         return [*match_files(self.repository, name)] or [name] if name and "*" in name else [name]
 
     def expand_file(self, name: str, release: Any = None) -> list[Segment]:
-        """Return the text of a values file, which is a template only if its name ends in `.gotmpl`."""
+        """Return a values file's segments, with `.gotmpl` templates expanded and secret references marked unknown."""
         segments = read_segments(self.repository, name)
         if name.endswith(".gotmpl"):
             segments = expand_template(segments, self.build_context(release))
         return mark_secret_references_unknown(segments)
 
     def read_values(self, entries: Iterable[Node]) -> Iterator[Node]:
-        """Yield the maps of a list of state values, each of which is inline or in a file."""
+        """Yield the map for each entry of a helmfile `values` list, reading the entries that are file paths."""
         for entry in entries:
             names = filter(None, self.resolve_files(entry))
             yield from [entry] if entry.entries else (Node(Document(name, self.expand_file(name))) for name in names)

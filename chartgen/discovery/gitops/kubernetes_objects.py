@@ -19,7 +19,7 @@ _TEMPLATE_SYNTAX = r"\{\{|\{%|[$%]\{|<%"
 
 @dataclass(frozen=True)
 class KubernetesObject:
-    """An object as it reaches the cluster. `name` and `namespace` include what kustomizations set."""
+    """A Kubernetes object after kustomize's patches, name prefixes, name suffixes and namespaces are applied."""
 
     node: Node
     kind: str
@@ -35,7 +35,7 @@ class KubernetesObject:
 
     @property
     def span(self) -> Span:
-        """Where the object is declared, even if a patch repeats its `kind`."""
+        """The location of the object's `kind` key in its original manifest, never in a patch."""
         return self.node.document.get_span(("kind",))
 
     def has_name(self, name: str | None) -> bool:

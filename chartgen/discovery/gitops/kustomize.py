@@ -1,4 +1,4 @@
-"""Read kustomize's `helmCharts`, and the generators that it replaced."""
+"""Read kustomize's `helmCharts` entries and the deprecated Helm chart inflation generators."""
 
 from collections.abc import Iterator
 from pathlib import PurePosixPath
@@ -49,6 +49,7 @@ def read_deployments(repository: Repository) -> Discovery:
 
 
 def _get_field(entry: Node, name: str) -> Node:
+    """Return a field of a `helmCharts` entry, falling back to the field's deprecated name."""
     return get_first_set(entry.get(name), entry.get(_DEPRECATED_FIELDS[name]))
 
 
@@ -68,7 +69,7 @@ def _read_release(repository: Repository, entry: Node, kustomization: Node) -> R
 
 
 def _identify_chart(repository: Repository, entry: Node, kustomization: Node) -> Chart:
-    """Identify the chart. kustomize downloads it only if `chartHome` has no copy."""
+    """Return the directory of the chart's local copy in `chartHome`, or else the remote chart's identity."""
     name, url, version = (_get_field(entry, field) for field in ("name", "repo", "version"))
     home = get_first_set(entry.get("chartHome"), kustomization.get("helmGlobals", "chartHome")).text or "charts"
     if url.text and version.text:

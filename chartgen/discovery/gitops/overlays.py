@@ -26,7 +26,7 @@ def find_kustomizations(repository: Repository) -> list[str]:
 
 
 class OverlayBuilder:
-    """Builds a repository's kustomizations, with only the objects that `manifests` reads."""
+    """Emulates `kustomize build` for the object kinds that the `manifests` reader accepts."""
 
     def __init__(self, manifests: ManifestReader) -> None:
         self._manifests, self._repository = manifests, manifests.repository
@@ -47,7 +47,10 @@ class OverlayBuilder:
         return [objects for name, objects in builds.items() if objects and name not in self._included]
 
     def build_flux_path(self, directory: str, spec: Node) -> Objects:
-        """Build a directory for a Flux Kustomization. Without a kustomization, it includes everything below it."""
+        """Return the objects that a Flux Kustomization with this `spec` applies from a directory.
+
+        If the directory has no kustomization.yaml, all manifests below the directory are included.
+        """
         objects = [item for name in self._list_resources(directory) for item in self._include_resource(name)]
         objects = self._apply_patches(self._add_components(objects, spec, directory), spec, directory)
         return [_set_name_and_namespace(item, spec, spec.get("targetNamespace")) for item in objects]
@@ -77,7 +80,7 @@ class OverlayBuilder:
         return self._built[directory]
 
     def _apply_kustomization(self, directory: str, objects: Objects, parents: tuple[str, ...] = ()) -> Objects:
-        """Apply a kustomization or component to the objects that were accumulated before it."""
+        """Return `objects` and a kustomization's own resources, with its generators, components and patches applied."""
         node = self._kustomizations[directory]
         resources = self._resolve_paths(directory, [*node.get("bases").items, *node.get("resources").items])
         # kustomize rejects an object that is included twice
@@ -103,7 +106,7 @@ class OverlayBuilder:
         return [name for path in paths if path.text and (name := self._repository.resolve(directory, path.text))]
 
     def _run_generator(self, objects: Objects, kind: str, generator: Node, directory: str) -> Objects:
-        """Add a generated ConfigMap or Secret, or change the existing object as its `behavior` says."""
+        """Return `objects` with a generated ConfigMap or Secret added, merged or replaced, according to `behavior`."""
         name, data = generator.get("name").text, dict(self._read_generator_data(generator, directory))
         existing = next((item for item in objects if item.kind == kind and item.has_name(name)), None)
         if existing and generator.get("behavior").text == "merge":
@@ -172,6 +175,7 @@ def _apply_patch(item: KubernetesObject, patch: Node, target: Node) -> Kubernete
 
 
 def _is_named_by(item: KubernetesObject, patch: Node) -> bool:
+    """Return whether a patch's own kind, name and namespace identify an object."""
     named = KubernetesObject.from_node(patch)
     namespaces = (None, item.namespace, item.node.get("metadata", "namespace").text)
     return item.kind == named.kind and item.has_name(named.name) and named.namespace in namespaces
@@ -211,7 +215,7 @@ def _is_selected_by_labels(selector: str | None, labels: Node) -> bool:
 
 
 def _mark_replaced_fields_unknown(item: KubernetesObject, kustomization: Node) -> KubernetesObject:
-    """Make the fields that `replacements` overwrite unknown, because they hold placeholders."""
+    """Return an object in which the fields that kustomize's `replacements` overwrite are marked as unknown."""
     targets = (target for entry in kustomization.get("replacements").items for target in entry.get("targets").items)
     for target in targets:
         for path in target.get("fieldPaths").items if _is_patch_target(item, target.get("select")) else ():

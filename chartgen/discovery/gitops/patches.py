@@ -9,7 +9,7 @@ from chartgen.findings import Span
 
 
 def merge_nodes(base: Node, patch: Node) -> Node:
-    """Merge maps recursively. Null removes a key, and any other value, including a list, replaces it."""
+    """Apply a merge patch. Maps merge recursively, null removes a key, and any other value replaces the old one."""
     if not isinstance(patch.value, Mapping):
         return patch
     is_merged = isinstance(base.value, Mapping) and patch.get("$patch").text != "replace"
@@ -39,11 +39,15 @@ def apply_json_patch(node: Node, operations: Node) -> Node:
 
 
 def _split_pointer(pointer: Node) -> list[str]:
+    """Split a JSON pointer such as `/spec/values` into unescaped keys."""
     return [key.replace("~1", "/").replace("~0", "~") for key in (pointer.text or "").removeprefix("/").split("/")]
 
 
 def set_field(node: Node, keys: Sequence[str], value: Node | None, key_span: Span, *, inserts: bool = False) -> Node:
-    """Return a node with the field at `keys` replaced, or removed if `value` is None. `key_span` locates new keys."""
+    """Return a copy of a node with the field at `keys` replaced, or removed if `value` is None.
+
+    `key_span` is the location to record for new keys. With `inserts`, a list item is inserted instead of replaced.
+    """
     key, *rest = keys
     if isinstance(node.value, list):
         items = list(node.items)

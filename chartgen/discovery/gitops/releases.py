@@ -19,11 +19,14 @@ Chart = ChartIdentity | str | None
 
 
 class Release(NamedTuple):
-    """A release of any chart. `deployment` has no layers or version yet; only Consul's values are ever read."""
+    """A Helm release of any chart, as a GitOps tool declares it."""
 
+    # the release's name and location; the layers and chart version are added later
     deployment: Deployment
     chart: Chart
+    # reads the values; called only if the chart may be Consul's
     read_layers: Callable[[], Iterable[Layer]]
+    # None stands for a file that cannot be resolved
     values_files: Iterable[str | None] = ()
 
 
@@ -79,7 +82,7 @@ def format_deployment_name(kind: str, name: str | None) -> str:
 
 
 def identify_versioned_chart(name: str | None, url: str | None, version: Node) -> ChartIdentity | None:
-    """Identify a chart in a Helm or OCI repository, at the version or range that a field states."""
+    """Identify a chart in a Helm or OCI repository, with the version or range in `version`. Return None if unnamed."""
     if not name:
         return None
     identity = charts.identify_remote_chart(name, url)
@@ -89,7 +92,11 @@ def identify_versioned_chart(name: str | None, url: str | None, version: Node) -
 
 
 def identify_git_chart(repository: Repository, url: str | None, path: Node, revision: Node) -> Chart:
-    """Identify the chart at a path in a Git repository. Prefer a local chart at the same path."""
+    """Identify the chart at a path in a Git repository.
+
+    Return an identity for HashiCorp's own repositories, the directory if the chart exists locally, an uncertain
+    identity for any other chart named `consul`, and otherwise None.
+    """
     # without a path, the chart can only be at the root
     if url and (path.text is not None or not path.is_set) and charts.is_official_git_chart(url, path.text or ""):
         is_tag = re.fullmatch(r"v?\d+\.\d+\.\d+\S*", revision.text or "")
@@ -105,7 +112,7 @@ def identify_git_chart(repository: Repository, url: str | None, path: Node, revi
 
 
 def find_path_from_root(repository: Repository, path: str, referrer: str) -> str | None:
-    """Return the existing file or directory for a path that is relative to a Git repository's root.
+    """Resolve a path that is relative to a Git repository's root. Return None if no such file or directory exists.
 
     Try the root of `repository` first, and then each parent directory of the file `referrer`.
     """
@@ -121,6 +128,6 @@ def match_files(repository: Repository, pattern: str) -> list[str]:
 
 
 def compile_glob(pattern: str) -> re.Pattern[str]:
-    """Compile a glob in which only `**` crosses directories."""
+    """Convert a glob to a regular expression. `**` matches across directories; `*` and `?` do not."""
     wildcards = {"**/": "(?:.*/)?", "**": ".*", "*": "[^/]*", "?": "[^/]"}
     return re.compile("".join(wildcards.get(part) or re.escape(part) for part in re.split(r"(\*\*/?|[*?])", pattern)))

@@ -13,9 +13,10 @@ _VARIABLE = r"\$(\$?)\{(\w+)(?:(:?[=-])([^{}]*)|([^{}]*))\}"
 
 
 class Variables(NamedTuple):
-    """The values of variables. Defaults apply only if `is_complete`, because another source may set any variable."""
+    """The variables that are available for `${NAME}` substitution."""
 
     values: Mapping[str, Segment] = {}
+    # whether all variable sources could be read; only then does the default in `${NAME:=default}` apply
     is_complete: bool = False
 
     def substitute_text(self, segments: Iterable[Segment]) -> list[Segment]:
@@ -52,7 +53,7 @@ class Variables(NamedTuple):
 def replace_matches(
     segments: Iterable[Segment], pattern: str, build_segment: Callable[[re.Match[str], Span], Segment]
 ) -> list[Segment]:
-    """Replace each match of a pattern with the segment that is built from the match and its location."""
+    """Return the segments with each match of `pattern` replaced by the result of `build_segment`."""
     text, position = AssembledText(segments), 0
     replaced: list[Segment] = []
     for match in re.finditer(pattern, text.text):

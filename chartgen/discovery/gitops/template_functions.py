@@ -1,4 +1,4 @@
-"""The functions of helmfile's and Argo CD's templates, on data of which parts are unknown."""
+"""Template functions for helmfile and Argo CD that tolerate unknown arguments."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
@@ -17,7 +17,7 @@ _OPTIONAL_VARIABLE = object()
 
 
 def is_unknown(value: Any) -> bool:
-    """Return whether a value is unknown as a whole."""
+    """Return whether a value itself is unknown. A map or list with unknown items does not count."""
     return value is UNKNOWN or value is _OPTIONAL_VARIABLE or (isinstance(value, Node) and value.unknown is not None)
 
 
@@ -33,7 +33,7 @@ def unwrap_node(value: Any) -> Any:
 
 
 def get_field(value: Any, keys: Iterable[str]) -> Any:
-    """Return a nested entry. A missing entry is unknown, because a flag or a secret may supply it."""
+    """Return the nested value at `keys`, or `UNKNOWN` if it is missing, because a flag or secret may supply it."""
     for key in keys:
         entries = value.entries if isinstance(value, Node) else value
         value = entries.get(key, UNKNOWN) if isinstance(entries, Mapping) else UNKNOWN
@@ -41,7 +41,7 @@ def get_field(value: Any, keys: Iterable[str]) -> Any:
 
 
 def call_template_function(name: str, arguments: Sequence[Any]) -> Any:
-    """Call a function. The result is unknown if the function is not implemented or needs an unknown argument."""
+    """Call a Go template function. Return `UNKNOWN` if it fails, is not implemented or needs an unknown argument."""
     match name, arguments:
         case "env", _:
             return _OPTIONAL_VARIABLE

@@ -1,4 +1,4 @@
-"""Expand the Go templates of helmfile and Argo CD as far as the repository determines them. The rest is unknown."""
+"""Expand helmfile and Argo CD templates. Output that depends on data outside the repository is marked as unknown."""
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -38,7 +38,7 @@ def expand_template(segments: Iterable[Segment], context: Any) -> list[Segment]:
 
 
 class _TemplateExpander:
-    """The state of one expansion."""
+    """Expands a parsed Go template into segments, tracking its variables and loop iterations."""
 
     def __init__(self, text: AssembledText, context: Any) -> None:
         self._text = text
@@ -92,7 +92,7 @@ class _TemplateExpander:
                 yield from self.expand_nodes(node.body, item)
 
     def _expand_unknown_branch(self, node: go.BranchNode, dot: Any) -> Iterator[Segment]:
-        """Replace a block with unknown text at its indentation. A block that declares a release is kept."""
+        """Yield a placeholder for a block that cannot be evaluated, or the block's body if it declares a release."""
         self._variables.update(dict.fromkeys(node.pipeline.variables, UNKNOWN))
         before = dict(self._variables)
         body = list(self.expand_nodes(node.body, dot if node.keyword == "if" else UNKNOWN))

@@ -14,10 +14,12 @@ MAX_INSTANCES = 500
 
 
 class Instance(NamedTuple):
-    """One instance of a block. If it is unknown which instances exist, one stands for all, and `reason` says why."""
+    """One instance of a block that may have `count` or `for_each`."""
 
     scope: Scope
+    # the `count` index or `for_each` key, if any
     key: int | str | None = None
+    # if set, why the instances are unknown; this instance then represents all instances
     reason: str = ""
 
     @property

@@ -18,10 +18,12 @@ _LOCAL_SOURCE = re.compile(r'"(\.\.?(?:/[^"$]*)?)"')
 
 @dataclass
 class ModuleFiles:
-    """The declarations in one directory. `blocks` are keyed by type and labels, such as `("variable", "name")`."""
+    """The declarations of one Terraform module, merged from all files in its directory."""
 
     directory: str
+    # the module's files, with override files last
     names: list[str] = field(default_factory=list)
+    # keyed by type and labels, such as `("variable", "name")`
     blocks: dict[tuple[str, ...], Block] = field(default_factory=dict)
     locals: dict[str, Node] = field(default_factory=dict)
 
@@ -99,7 +101,7 @@ class Configuration:
         return self.repository.resolve(directory, match[1]) if match else None
 
     def find_callers(self) -> dict[str, set[str]]:
-        """Map each module directory that contains a `helm_release`, directly or not, to its callers' directories."""
+        """Map each module that declares a `helm_release`, or calls such a module, to its callers. All are directories."""
         # a text search narrows down which directories need parsing
         candidates = defaultdict(set)
         for name in self._find_files("module"):

@@ -24,7 +24,7 @@ def encode_json(_call: Location, value: Value) -> Value:
 
 
 def _write_yaml(value: Value, indent: str) -> Iterator[Piece]:
-    """Write a value from the current column, and end the line. `indent` starts each further line."""
+    """Yield the pieces of a value's YAML encoding, ending in a newline. `indent` precedes every line but the first."""
     if not isinstance(value.data, list | dict) or not value.data:
         yield from (*_write_json(value), Piece("\n", value.location))
         return
@@ -65,7 +65,11 @@ def _write_scalar(value: Value, escaped: str = _UNPRINTABLE) -> Piece:
 
 
 def decode_yaml_or_json(_call: Location, value: Value) -> Value:
-    """Decode YAML or JSON. A scalar with an unknown piece is unknown; any other unknown piece makes it all unknown."""
+    """Implement `yamldecode` and `jsondecode`, keeping source locations.
+
+    A scalar that contains unknown text decodes to an unknown value. Raise `NotKnownError` if the string is invalid or
+    if unknown text may change its structure.
+    """
     text = value.as_text()
     if any(piece.guards for piece in text.pieces) or re.search(f"(?m)^[ \t]*{UNKNOWN_TEXT}", text.string):
         raise NotKnownError(text.reason)

@@ -1,4 +1,4 @@
-"""Evaluation of HCL expressions. Whatever is not understood evaluates to an unknown value."""
+"""Evaluate HCL expressions. An unsupported expression evaluates to an unknown value."""
 
 import inspect
 import math
@@ -54,7 +54,7 @@ def _evaluate_name(node: Node, scope: Scope) -> Value:
 
 
 def _evaluate_term(nodes: Sequence[Node], scope: Scope) -> Value:
-    """Evaluate an operand and the attributes, indexes and splats after it, which tree-sitter makes its siblings."""
+    """Evaluate an operand followed by attribute accesses, indexes and splats, such as `a.b[0]`."""
     operand, steps = (nodes[1], nodes[3:]) if nodes[0].type == "(" else (nodes[0], nodes[1:])
     location = nodes[0].location._replace(end=nodes[-1].location.end)
     return _apply_accessors(evaluate_expression(operand, scope), steps, scope, location)
@@ -127,7 +127,10 @@ def _evaluate_conditional(node: Node, scope: Scope) -> Value:
 
 
 def _choose_branch(operands: Sequence[Node], scope: Scope, location: Location) -> Value:
-    """Evaluate alternating conditions and results, of which the last is the default."""
+    """Evaluate a chain of conditionals whose operands are `condition, result, …, default`.
+
+    If a condition is unknown and both results are strings, return both results, each with a guard.
+    """
     if len(operands) == 1:
         return evaluate_expression(operands[0], scope)
     with scope.budget.enter_nested():

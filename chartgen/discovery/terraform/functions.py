@@ -1,4 +1,4 @@
-"""The Terraform functions that commonly lead to Helm values. Each takes the location of its call first."""
+"""Terraform functions that are commonly used to build Helm values. The first argument is the call's location."""
 
 import re
 from collections.abc import Callable, Iterator
@@ -171,7 +171,7 @@ def _replace_matches(call: Location, value: Value, pattern: str, substitute: Cal
 
 
 def _concatenate_texts(texts: Iterator[Text], location: Location) -> Value:
-    """Join strings, and stop as soon as the result is too large."""
+    """Concatenate strings. Raise `NotKnownError` as soon as the result exceeds `MAX_SIZE`."""
     parts, size = [], 0
     for text in texts:
         parts.append(text)
@@ -182,7 +182,7 @@ def _concatenate_texts(texts: Iterator[Text], location: Location) -> Value:
 
 
 def _trim_patterns(value: Value, *, prefix: str = "", suffix: str = "") -> Value:
-    """Remove what two regular expressions match at the start and the end of a string."""
+    """Remove the regular expression `prefix` from the start of a string, and `suffix` from its end."""
     text = value.as_text()
     start = match.end() if (match := re.match(prefix, text.string)) else 0
     end = match.start() if (match := re.compile(suffix + r"\Z").search(text.string, start)) else len(text.string)
@@ -190,6 +190,7 @@ def _trim_patterns(value: Value, *, prefix: str = "", suffix: str = "") -> Value
 
 
 def _convert_unless_null(convert: Callable[[Value], bool | int | float | Text]) -> Function:
+    """Return a Terraform function that applies `convert` to its argument and passes null through."""
     return lambda _, value: value if value.data is None else Value(convert(value), value.location)
 
 

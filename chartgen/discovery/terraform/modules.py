@@ -28,7 +28,7 @@ class Call(NamedTuple):
 
 
 class Module:
-    """One instance of a module. Its names are evaluated when they are first used."""
+    """One instance of a Terraform module, whose variables, locals and resources are evaluated on first use."""
 
     def __init__(self, workspace: Workspace, directory: str, call: Call | None = None) -> None:
         self.workspace, self.directory, self._call = workspace, directory, call
@@ -40,7 +40,7 @@ class Module:
         self.prefix: str = f"{call.parent.prefix}module.{call.block.labels[0]}{call.instance.suffix}." if call else ""
 
     def find_child_directory(self, block: Block) -> str | None:
-        """Return the directory that a `module` block calls, unless it is remote or the calls are circular."""
+        """Return the directory that a `module` block calls, or None if the call is remote, circular or too deep."""
         directory = self.workspace.configuration.find_called_directory(self.directory, block)
         is_circular = any(module.directory == directory for module in self.lineage)
         return None if is_circular or len(self.lineage) > MAX_MODULE_DEPTH else directory
@@ -94,7 +94,7 @@ class Module:
         return evaluate_expression(node, self._call.instance.scope) if node else None
 
     def _resolve_block_type(self, prefix: tuple[str, ...], location: Location) -> Value:
-        """Return the object whose attributes are the module calls, or the resources or data sources of one type."""
+        """Return the object for a reference prefix such as `module` or `data.local_file`, with one attribute per block."""
         return _make_lazy_object(prefix[-1], lambda label, at: self._resolve_block((*prefix, label), at), location)
 
     def _resolve_block(self, key: tuple[str, ...], location: Location) -> Value:
@@ -116,7 +116,7 @@ class Module:
         return Value([*objects.values()], location) if "count" in block.attributes else objects[None]
 
     def _read_output(self, block: Block, instance: Instance, name: str, _location: Location) -> Value:
-        """Evaluate an output of a local child module. Raise `NotKnownError` for any other module."""
+        """Evaluate a child module's output. Raise `NotKnownError` if the module is remote or has no such output."""
         if directory := self.find_child_directory(block):
             child = Module(self.workspace, directory, Call(self, block, instance))
             self.workspace.reads.files.update(child.files.names)

@@ -33,7 +33,7 @@ def read_plan(repository: Repository, name: str, text: str) -> Discovery | None:
 
 
 def _read_release(name: str, resource: Any) -> Release | None:
-    """Return the planned release for an entry of `resource_changes`, or None if it is no `helm_release`."""
+    """Return the release for a `resource_changes` entry, or None unless it is a `helm_release` that will exist."""
     change = _get_entry(resource, "change")
     after, unknown, sensitive = (_get_entry(change, key) for key in ("after", "after_unknown", "after_sensitive"))
     if _get_entry(resource, "type") != "helm_release" or not isinstance(after, dict):

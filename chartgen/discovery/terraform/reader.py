@@ -34,7 +34,7 @@ def read_deployments(repository: Repository) -> Discovery:
 
 
 class _ReleaseCollector:
-    """Collects releases. `directories` are the modules that have a release or lead to one."""
+    """Collects the Consul deployments of Terraform modules, following module calls only into `directories`."""
 
     def __init__(self, configuration: Configuration, directories: Collection[str]) -> None:
         self.configuration, self.directories = configuration, directories
@@ -110,7 +110,7 @@ def _evaluate_assignment(block: Block, instance: Instance) -> Value:
 
 
 def _report_missing_files(reads: FileReads) -> Iterator[Finding]:
-    """Warn about missing files. These are not errors, because the files may be generated or ignored by git."""
+    """Yield a warning for each missing file. It is not an error, because the file may be generated or git-ignored."""
     for name, call in reads.missing.items():
         hint = "relative paths start at the root module; use path.module for a file in the current module"
         yield Finding("file-not-found", f"file not found: {name}", "unwise", spans=(call.to_span(),), hint=hint)

@@ -19,16 +19,17 @@ ARGUMENTS = ("name", "namespace", "repository", "chart", "version", "values", *S
 
 @dataclass(frozen=True)
 class Release:
-    """One instance of a `helm_release`. Blocks such as `set` are lists of objects, as in provider 3."""
+    """One instance of a Terraform `helm_release` resource, with its evaluated arguments."""
 
     address: str
     location: Location
+    # blocks such as `set` are stored as lists of objects, as in version 3 of the Helm provider
     arguments: Mapping[str, Value]
     # where relative chart paths start
     directory: str
 
     def get_string(self, argument: str) -> str | None:
-        """Return an argument, or None if it is unknown, omitted or blank."""
+        """Return an argument as a string, or None if it is unknown, omitted, empty or not a scalar."""
         value = self.arguments.get(argument)
         if value is None or value.reason or not isinstance(value.data, Text | int | float):
             return None
@@ -78,7 +79,7 @@ def find_chart_directory(repository: Repository, release: Release) -> str | None
 
 
 def build_deployments(repository: Repository, release: Release, identity: ChartIdentity) -> list[Deployment]:
-    """Return the deployments of a release. A local chart adds its own values, and may be an umbrella chart."""
+    """Return the Consul deployments of a `helm_release`. A local umbrella chart can produce several."""
     directory = find_chart_directory(repository, release)
     if directory is None or not can_contain_consul(repository, directory):
         deployment = build_deployment(repository, release, identity)

@@ -35,7 +35,7 @@ class EvaluationBudget:
 
     @contextmanager
     def enter_nested(self) -> Iterator[None]:
-        """Spend one step, and one level of nesting for the duration of the block."""
+        """Count one step and one nesting level for a `with` block. Raise `NotKnownError` if a limit is exceeded."""
         self.spend_steps()
         if self.nesting >= MAX_NESTING:
             raise NotKnownError("the expression is circular or nested too deeply")
@@ -48,11 +48,13 @@ class EvaluationBudget:
 
 @dataclass(frozen=True)
 class Scope:
-    """The context of an expression. `resolve` evaluates the names that are not in `names`."""
+    """The names and functions that are available to a Terraform expression."""
 
+    # evaluates a name that is not in `names`
     resolve: Callable[[str, Location], Value]
     functions: Mapping[str, Function]
     budget: EvaluationBudget
+    # loop variables, `each` and `count`
     names: Mapping[str, Value] = field(default_factory=dict)
 
     def bind_names(self, names: Mapping[str, Value]) -> "Scope":

@@ -18,7 +18,7 @@ _PARENT_KEYS = re.compile(r"((?:\\.|[^\\])+)\.", re.DOTALL)
 
 
 def build_set_layer(argument: str, assignment: Value) -> Layer:
-    """Parse one object or block with `name`, `value` and `type`, as the provider does: without escaping anything."""
+    """Return the layer for one `set`-style entry with `name`, `value` and `type`, or an unknown layer on failure."""
     try:
         fields = {name: entry.value for name, entry in assignment.as_map().items() if entry.value.data is not None}
         if "name" not in fields:
@@ -47,14 +47,14 @@ def _parse_assignment(argument: str, fields: Mapping[str, Value]) -> Layer:
 
 
 def _parse_literal(key: Segment, value: Segment) -> Layer:
-    """Parse `type = "literal"`. Unlike `--set-literal`, it replaces one top-level key with a YAML value."""
+    """Return the layer for a `set` entry with `type = "literal"`, which replaces a top-level key with parsed YAML."""
     layer = parse_text_layer(key.span.source, [key, Segment(": ", value.span), value])
     edits = tuple(((name,), data) for name, data in layer.source.data.items())
     return layer._replace(source=layer.source._replace(edits=edits))
 
 
 def _parse_partial_name(name: Value) -> Layer:
-    """Parse a name such as `global.extraLabels.${unknown}`, which can only set something below its known keys."""
+    """Return the layer for a partly unknown name: `global.extraLabels.${x}` makes `global.extraLabels` unknown."""
     text = name.as_text()
     known = next(index for index, piece in enumerate(text.pieces) if piece.reason or piece.guards)
     span = name.location.to_span()
@@ -68,18 +68,18 @@ def _to_segment(value: Value) -> Segment:
 
 
 def _join_items(items: Value) -> Segment:
-    """Return a list in Helm's syntax, `{a,b}`."""
+    """Format a list in Helm's `--set` syntax, `{a,b}`. The result is unknown if any item is unknown or empty."""
     try:
         strings = [item.as_string() for item in items.as_list()]
         if "" in strings:
-            raise NotKnownError("only some versions of the Helm provider keep an empty item")
+            raise NotKnownError("the list has an empty item, which some Helm provider versions drop")
     except NotKnownError as error:
         return Segment(None, items.location.to_span(), str(error))
     return Segment(f"{{{','.join(strings)}}}", items.location.to_span())
 
 
 def _locate_items(layer: Layer, items: Value) -> Layer:
-    """Locate each item of a `set_list` where it is written, unless a comma has split an item in two."""
+    """Return a `set_list` layer with a span for each item, unless Helm splits an item at a comma."""
     spans = {
         (*path, index): item.location.to_span()
         for path, value in layer.source.edits

@@ -16,11 +16,12 @@ _TEMPLATE_END = "\nEND_OF_CHARTGEN_TEMPLATE\n"
 
 @dataclass(frozen=True)
 class _ParserInput:
-    """The bytes that were parsed. `prefix_length` characters precede the document's text."""
+    """The bytes passed to tree-sitter, for converting byte offsets to character offsets in `document`."""
 
     document: Document
     data: bytes
     is_ascii: bool
+    # the number of characters that were inserted before the document's text
     prefix_length: int
 
     def to_offset(self, byte: int) -> int:
@@ -28,7 +29,7 @@ class _ParserInput:
 
 
 class Node:
-    """A node of tree-sitter's tree, without comments and with character offsets."""
+    """An HCL syntax node. It wraps a tree-sitter node, omits comments and uses character offsets."""
 
     def __init__(self, node: tree_sitter.Node, parsed: _ParserInput) -> None:
         self._node, self._input = node, parsed
@@ -36,7 +37,7 @@ class Node:
 
     @cached_property
     def children(self) -> "list[Node]":
-        """The children, including punctuation, whose type is its text."""
+        """The child nodes, without comments. A punctuation node's `type` is the punctuation itself."""
         return [Node(child, self._input) for child in self._node.children if child.type != "comment"]
 
     @cached_property
@@ -53,7 +54,7 @@ class Node:
         return [child for child in self.children if child.type in types]
 
     def unwrap(self) -> "Node":
-        """Return the first descendant that is more than a wrapper around one child."""
+        """Skip single-child wrapper nodes such as `expression`, and return the first node that is not a wrapper."""
         node = self
         while node.type in _WRAPPERS and len(node.children) == 1:
             node = node.children[0]
@@ -75,10 +76,11 @@ _WRAPPERS = frozenset(("expression", "literal_value", "collection_value", "templ
 
 @dataclass
 class Block:
-    """A block, or the top level of a file. `location` is that of the block's header."""
+    """An HCL block, or the top level of a file."""
 
     type: str
     labels: tuple[str, ...]
+    # the block's header: its type and labels
     location: Location
     body: Node | None
 

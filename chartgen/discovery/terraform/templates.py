@@ -43,7 +43,7 @@ def render_inline_template(node: Node, scope: Scope, evaluate: Evaluate) -> Valu
 
 
 def render_template_file(node: Node, scope: Scope, evaluate: Evaluate) -> Value:
-    """Render the result of `parse_template`."""
+    """Render a template file from the syntax node that `parse_template` returns."""
     document = node.location.document
     body = Location(document, 0, len(document.text))
     return _TemplateRenderer(evaluate, body).render_value(_tokenize_template(node, body, _HEREDOC_ESCAPE), scope)
@@ -134,6 +134,8 @@ def _measure_indentation(line: Text) -> int:
 
 @dataclass
 class _TemplateRenderer:
+    """Renders the tokens of one HCL template, and limits the length of the output."""
+
     evaluate: Evaluate
     location: Location
     length: int = 0

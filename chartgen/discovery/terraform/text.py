@@ -1,4 +1,4 @@
-"""Strings that remember where each of their pieces is written, and which pieces are unknown."""
+"""Terraform strings that track the source location of each piece, and which pieces are unknown."""
 
 import bisect
 import itertools
@@ -55,15 +55,17 @@ class Guard(NamedTuple):
 
 
 class Piece(NamedTuple):
-    """Part of a string. An unknown piece has a `reason`, and a piece with `guards` may or may not be present."""
+    """A substring of a Terraform string, with its source location."""
 
     text: str
     location: Location
+    # why the text is unknown; empty if it is known
     reason: str = ""
+    # the branches that must all be taken for the piece to be present
     guards: frozenset[Guard] = frozenset()
 
     def slice(self, start: int, end: int) -> "Piece":
-        """Return part of the piece. Its location narrows only if the text is written there verbatim."""
+        """Return a substring of the piece. Narrow its location only if the text appears verbatim in the file."""
         document, offset, stop = self.location
         if stop - offset == len(self.text) and document.text.startswith(self.text, offset):
             return self._replace(text=self.text[start:end], location=Location(document, offset + start, offset + end))
@@ -77,7 +79,7 @@ LINE = re.compile(r"[^\n]*\n|[^\n]+")
 
 @dataclass(frozen=True)
 class Text:
-    """A string, as a sequence of pieces."""
+    """A Terraform string, stored as pieces that each have a source location and may be unknown."""
 
     pieces: tuple[Piece, ...] = ()
 
@@ -130,7 +132,7 @@ class Text:
         return location
 
     def relocate(self, copy: Document, original: "Text") -> "Text":
-        """Point the pieces that come from `copy`, which holds the string of `original`, to where that is written."""
+        """Return the text with its locations in the temporary document `copy` mapped back to the string `original`."""
         pieces: list[Piece] = []
         for piece in self.pieces:
             document, start, end = piece.location

@@ -18,7 +18,7 @@ _NUMBER = re.compile(r"-?[0-9]{1,30}(\.[0-9]+)?([eE][-+]?[0-9]{1,2})?")
 
 @dataclass(frozen=True)
 class Opaque:
-    """The data of a value that is not known as a whole."""
+    """The data of a value that is entirely or partly unknown."""
 
     reason: str
     # Terraform would fail here too, which `try` and `can` detect
@@ -30,14 +30,14 @@ class Opaque:
 
 
 class Entry(NamedTuple):
-    """An entry of a map. The key is a value, so that it has a location."""
+    """A map entry. The key is a `Value` so that it has a source location."""
 
     key: "Value"
     value: "Value"
 
 
 class SetItems(list["Value"]):
-    """The items of a set. Unlike in a list, each item is its own key."""
+    """The items of a Terraform set. In `for` and `for_each`, the key of each item is the item itself."""
 
 
 Data: TypeAlias = "bool | int | float | Text | list[Value] | dict[str, Entry] | Opaque | None"
@@ -53,7 +53,7 @@ class NotKnownError(Exception):
 
 @dataclass(eq=False)
 class Value:
-    """A value. Each `as_` method converts it as Terraform does, or raises `NotKnownError`."""
+    """A Terraform value with its source location. Each `as_` method converts it or raises `NotKnownError`."""
 
     data: Data
     location: Location
@@ -162,7 +162,7 @@ class Value:
 
 
 def normalize_number(number: int | float) -> int | float:
-    """Return a whole number as an integer, because Terraform has only one type of number."""
+    """Convert an integral float to an integer. Raise `NotKnownError` if the number is too large."""
     if abs(number) >= 1e30:
         raise NotKnownError("the number is too large to evaluate")
     return int(number) if number == int(number) else number

@@ -20,7 +20,7 @@ MAX_BRANCHES = 60
 
 
 def build_values_layer(repository: Repository, value: Value) -> Layer:
-    """Parse one item of `values`."""
+    """Return the layer for one item of a `helm_release`'s `values` list."""
     span = value.location.to_span()
     if not isinstance(value.data, Text):
         return build_unknown_layer(span, value.reason or "the item is not a string")
@@ -84,7 +84,7 @@ def _add_branch(base: Layer, variant: Layer, reason: str) -> Layer:
 
 
 def _find_changes(data: object, variant: Layer, reason: str, unknown: Collection[KeyPath]) -> Iterator[Unknown]:
-    """Yield the values of a variant that differ from `data`, except for the parents of values that are unknown."""
+    """Yield an `Unknown` for each value in `variant` that differs from `data` and is not already unknown."""
     paths = (*unknown, *(entry.path for entry in variant.unknown))
     parents = {parent for path in paths for parent in tree.iter_ancestors(path)}
     for path, value in tree.collect_leaves(variant.source.data).items():

@@ -29,7 +29,7 @@ class FileReads:
 
 
 class Workspace:
-    """The state that all modules below one root module share. Relative paths start at `directory`."""
+    """The state shared by a root module and all modules that it calls. Paths are relative to `directory`."""
 
     def __init__(self, configuration: Configuration, directory: str) -> None:
         self.configuration, self.directory = configuration, directory
@@ -48,12 +48,12 @@ class Workspace:
         self.scope = Scope(_reject_name, functions, self.budget)
 
     def start_release(self) -> None:
-        """Renew the budget, and forget which files the previous release read."""
+        """Reset the evaluation budget and the record of files read, before evaluating the next release."""
         self.budget.renew()
         self.reads = FileReads()
 
     def evaluate_once(self, key: Hashable, compute: Callable[[], Value]) -> Value:
-        """Compute a value once per key, and record the files that it reads on every call."""
+        """Return the cached result of `compute` for `key`. Even on a cache hit, add the files that it read to `reads`."""
         if key not in self._results:
             outer, self.reads = self.reads, FileReads()
             try:
@@ -66,14 +66,14 @@ class Workspace:
 
     @cached_property
     def variables_files(self) -> list[str]:
-        """The variables files that Terraform loads by itself, from highest to lowest precedence."""
+        """The `.tfvars` files that Terraform loads automatically, from highest to lowest precedence."""
         names = self.configuration.repository.list_directory(self.directory)
         standard = [name for name in names if Path(name).name in ("terraform.tfvars", "terraform.tfvars.json")]
         automatic = [name for name in names if name.endswith((".auto.tfvars", ".auto.tfvars.json"))]
         return [*standard, *automatic][::-1]
 
     def find_assignment(self, variable: str) -> Value | None:
-        """Return the value that the variables files give a variable, if any."""
+        """Return a variable's value from the automatically loaded `.tfvars` files, or None if no file sets it."""
         for name in self.variables_files:
             self.reads.files.add(name)
             if name.endswith(".json") and (document := self.configuration.read_document(name)):
@@ -123,6 +123,7 @@ class Workspace:
         )
 
     def _check_file_exists(self, call: Location, path: Value) -> Value:
+        """Evaluate `fileexists(path)`. Raise `NotKnownError` for a missing file, which may exist when Terraform runs."""
         name = self._resolve_path(path)
         if not self.configuration.repository.is_file(name):
             self._optional_files.add(name)
