@@ -26,7 +26,7 @@ def run(arguments):
         print("cleaned up")
 
 signal.signal(signal.SIGINT, signal.default_int_handler)
-commands.run = run
+commands.run_command = run
 program.main([])
 """
 IN_CALLBACK = "reference = weakref.ref(Descriptor(), {})"

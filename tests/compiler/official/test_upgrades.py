@@ -26,4 +26,4 @@ def test_vulnerabilities_follow_the_overridden_image() -> None:
 
 def test_limits_of_the_data_are_stated() -> None:
     assert "unknown: server.image" in find_report("server: {image: 'example.com/mesh:7'}", "1.2.0").message
-    assert "There may be more" in find_report("{}", "0.39.0").message
+    assert "The list may be incomplete" in find_report("{}", "0.39.0").message
