@@ -106,13 +106,15 @@ def is_secret(keys: Sequence[str], value: str) -> bool:
     """
     path = ".".join(keys)
     names = [name for name in re.split(r"[./]|\[\d*\]", path) if name and not name.isdigit()]
-    if not names or _is_placeholder(value):
-        return False
     if "stringData" in names or (SECRET_KIND in keys and "data" in names):
-        return True
+        return not _is_placeholder(value)
     # The Vault injector's annotations are named after secrets, but hold paths and templates.
-    if "vault.hashicorp.com/" in path or re.fullmatch(_HARMLESS, value.strip()):
+    if not names or "vault.hashicorp.com/" in path or not _is_named_as_secret(names, value):
         return False
+    return not _is_placeholder(value) and not re.fullmatch(_HARMLESS, value.strip())
+
+
+def _is_named_as_secret(names: Sequence[str], value: str) -> bool:
     *parents, name = names
     if name == "value" and parents:
         *parents, name = parents
@@ -125,7 +127,7 @@ def is_secret(keys: Sequence[str], value: str) -> bool:
     if name in _AMBIGUOUS_NAMES:
         is_named = name != "key" or re.search("(?i)gossip|encrypt|licen", parent) is not None
         return is_named and len(value) >= _MIN_AMBIGUOUS_LENGTH
-    return _is_secret_name(name)
+    return name not in ("secretName", "secretKey") and _is_secret_name(name)
 
 
 def find_secret_content(text: str) -> Iterator[tuple[int, int, str]]:

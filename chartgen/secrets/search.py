@@ -23,6 +23,8 @@ _NEXT_ENTRY = r""",[ \t]*["']?[\w.\[\]\\/-]++["']?[:=]|[ \t]?[}\]]++(?:[,\s"']|$
 _YAML_VALUE = rf"(?m)(?P<value>.*?)(?=[ \t]#|{_NEXT_ENTRY})"
 _SHELL_VALUE = rf"""(?m)(?P<value>.*?)(?=\s|{_NEXT_ENTRY})"""
 _BLOCK_HEADER = r"(?m)(?:[&!]\S+[ \t]*)?(?P<style>[|>][-+\d]*)?[ \t]*(?:#.*)?\r?$"
+# A word, such as a Secret's name, that has no assignment and is too short to be a secret because of its content.
+_SHORT_WORD = r"[\w-]{1,20}"
 # Keys that matter for what is nested in them, although they do not name a secret.
 _CONTAINER_KEYS = ("data", "json")
 # How far apart the name and the value of an environment variable may be, in characters.
@@ -78,6 +80,8 @@ def _walk_secrets(node: Any, path: KeyPath, keys: tuple[str, ...]) -> Iterator[S
     elif node and not isinstance(node, bool) and can_contain_secret(" ".join((*keys, text := str(node)))):
         if is_secret(keys, text):
             yield Secret(path, keys[-1], text)
+            return
+        if re.fullmatch(_SHORT_WORD, text):
             return
         end = 0
         candidates = (*_scan_assignments(text, keys), *_scan_json(text, keys), *find_secret_content(text))
