@@ -87,7 +87,8 @@ def _check_typed_value(node: Any, type_name: str, path: KeyPath, version: Versio
             return
         # a map with user-defined keys
         for key, item in node.items():
-            yield from _check_typed_value(item, type_name[1:-1], (*path, key), version)
+            if not isinstance(item, str) or type_name[1:-1] != "string":
+                yield from _check_typed_value(item, type_name[1:-1], (*path, key), version)
 
 
 def _check_struct_fields(

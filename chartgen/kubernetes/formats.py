@@ -10,6 +10,7 @@ import re
 from collections.abc import Callable
 from contextlib import suppress
 from decimal import Decimal
+from functools import lru_cache
 from typing import Any
 
 from chartgen.values.placeholders import PLACEHOLDER_START
@@ -19,6 +20,7 @@ FormatCheck = Callable[[str], "str | None"]
 MAX_LABEL_LENGTH, MAX_SUBDOMAIN_LENGTH = 63, 253
 # stands in for template actions in a string (a Unicode private-use character)
 _ACTION = "\ue000"
+_CACHE_SIZE = 1000
 _LABEL = r"[a-z0-9]([-a-z0-9]*[a-z0-9])?"
 _NAME_PART = r"([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]"
 _QUANTITY = r"([+-]?)([0-9]{1,99}(?:\.[0-9]{0,99})?|\.[0-9]{1,99})([numkMGTPE]?|[KMGTPE]i|[eE][+-]?[0-9]{1,3})"
@@ -35,7 +37,13 @@ def has_placeholder(value: Any) -> bool:
 
 def _make_format_check(pattern: str, expected: str, max_length: float = math.inf) -> FormatCheck:
     """Return a check that requires a full match of `pattern` and at most `max_length` characters."""
-    return lambda text: None if re.fullmatch(pattern, text) and len(text) <= max_length else expected
+
+    # cached, because the objects of a chart repeat the same names and labels
+    @lru_cache(_CACHE_SIZE)
+    def check_format(text: str) -> str | None:
+        return None if re.fullmatch(pattern, text) and len(text) <= max_length else expected
+
+    return check_format
 
 
 # a DNS label (RFC 1123), such as the name of a namespace, container or volume
@@ -101,6 +109,7 @@ pod_field_path = _make_format_check(
 )
 
 
+@lru_cache(_CACHE_SIZE)
 def check_qualified_name(text: str) -> str | None:
     """Validate a qualified name, such as a label key: an optional domain and slash, then at most 63 characters."""
     domain, slash, name = text.rpartition("/")

@@ -4,6 +4,7 @@ import json
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
+from functools import cache
 from typing import Any, NamedTuple
 
 from chartgen import bundle, values
@@ -99,7 +100,8 @@ def _check_container_image(
         )
 
 
-def _find_missing_features(image: str) -> list[Mapping[str, Any]]:
+@cache
+def _find_missing_features(image: str) -> Sequence[Mapping[str, Any]]:
     """Return the features in `_image_features.yaml` that an image lacks, or [] if the image version is unknown."""
     kind, tag = image_versions.find_image_kind_name(image), image_name.get_tag(image)
     if kind is None or not image_versions.is_release_tag(tag):

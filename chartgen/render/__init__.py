@@ -165,11 +165,12 @@ def _render_documents(
     """Render a template into documents. `earlier_reads` is added to the `reads` of each document."""
     text, read_paths = reads.track_reads(partial(variables["script"], template.source))
     documents = []
-    for manifest in _SEPARATOR.split(text):
+    # few templates have a separator or a condition, and `in` is much faster than a pattern that starts with `^`
+    for manifest in _SEPARATOR.split(text) if "---" in text else [text]:
         data = parse_manifest(manifest) if manifest.strip() else None
         if isinstance(data, dict) and data:
             _validate_metadata_types(data)
-            condition = _ONLY_IF.search(manifest)
+            condition = _ONLY_IF.search(manifest) if "helm-if:" in manifest else None
             documents.append(
                 Document(data, template.output, condition[1] if condition else "", reads=read_paths | earlier_reads)
             )

@@ -7,9 +7,7 @@ changes.
 import contextlib
 import importlib.util
 import os
-import py_compile
 import re
-import textwrap
 from collections.abc import Callable, Mapping, MutableMapping
 from functools import cache
 from pathlib import Path
@@ -27,6 +25,9 @@ FILE = _DIRECTORY / "compiled_templates.py"
 
 def generate_module(templates: Mapping[str, str]) -> str:
     """Return the module's source. `templates` maps each template name to the Python code that Jinja generated."""
+    # imported lazily: the module is rarely generated
+    import textwrap
+
     lines, table = [], []
     for number, (name, code) in enumerate(templates.items()):
         lines.append(f"def template_{number}(environment):")
@@ -54,9 +55,10 @@ class PrecompiledLoader(jinja2.BaseLoader):
         if function is None:
             raise jinja2.TemplateNotFound(name)
         # Jinja finds the template for a line of code in the code's globals, so each template needs its own
-        namespace: dict[str, Any] = {"__file__": str(bundled_paths.TEMPLATES / name)}
+        namespace: dict[str, Any] = {"__file__": f"{bundled_paths.TEMPLATES}/{name}"}
         namespace.update(FunctionType(function.__code__, namespace)(environment))
-        return environment.template_class.from_module_dict(environment, namespace, globals or {})
+        # `globals` is a ChainMap, which is slow to iterate, and Jinja iterates it for each render and import
+        return environment.template_class.from_module_dict(environment, namespace, dict(globals or {}))
 
 
 @cache
@@ -98,6 +100,9 @@ def _find_latest_tree_mtime(directory: Path | str) -> int:
 
 def _write_module(source: str, mtime: int) -> None:
     """Write the module atomically with the given modification time, and byte-compile it."""
+    # imported lazily: the module is rarely generated
+    import py_compile
+
     temporary = FILE.with_suffix(f".{os.getpid()}")
     FILE.parent.mkdir(exist_ok=True)
     temporary.write_text(source, encoding="utf-8")

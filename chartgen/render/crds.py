@@ -44,7 +44,7 @@ def load_crds(consul_version: str) -> tuple[CrdFile, ...]:
     """Return all CRDs of a Consul version. They are read once per process, without parsing any YAML."""
     index = json.loads((EXPANDED_DIRECTORY / consul_version / "index.json").read_text("utf-8"))
     return tuple(
-        CrdFile(text=(EXPANDED_DIRECTORY / entry.pop("folder") / entry["file"]).read_text("utf-8"), **entry)
+        CrdFile(text=EXPANDED_DIRECTORY.joinpath(entry.pop("folder"), entry["file"]).read_text("utf-8"), **entry)
         for entry in index
     )
 

@@ -49,6 +49,7 @@ def parse_minor_version(version: str) -> tuple[int, int]:
     return (int(match[1]), int(match[2])) if match else (0, 0)
 
 
+@cache
 def parse_version(version: str) -> tuple[int, int, float]:
     """Parse a (major, minor, patch) version. A missing patch number is infinity, so `2.0` means the latest 2.0.x."""
     patch = re.match(r"v?\d+\.\d+\.(\d+)", version)

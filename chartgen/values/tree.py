@@ -5,11 +5,14 @@ from typing import Any
 
 from chartgen.findings import KeyPath
 
+# `dict` comes first, because testing for an abstract class is several times slower
+_MAP_TYPES = (dict, Mapping)
+
 
 def get_value(data: Any, path: Sequence[str | int]) -> Any:
     """Return the value at a path, or None if the path does not exist."""
     for key in path:
-        if isinstance(data, Mapping):
+        if isinstance(data, _MAP_TYPES):
             data = data.get(key)
         elif isinstance(data, list) and isinstance(key, int) and 0 <= key < len(data):
             data = data[key]
@@ -108,7 +111,7 @@ def walk_tree(data: Any, path: KeyPath = (), *, into_lists: bool = True) -> Iter
     """Yield (path, value) for the data and everything nested in it. Enter lists only if `into_lists` is true."""
     yield path, data
     items: Iterable[tuple[Any, Any]] = ()
-    if isinstance(data, Mapping):
+    if isinstance(data, _MAP_TYPES):
         items = data.items()
     elif isinstance(data, list) and into_lists:
         items = enumerate(data)
