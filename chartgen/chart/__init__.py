@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any, TypeVar
 
 from chartgen import bundle
-from chartgen.chart import checksums, frozen, install_time, metadata, readme, release_name
+from chartgen.chart import install_time, metadata, release_name
 from chartgen.chart.models import PATCHES, ChartContent, ChartFields, Folder, Published
 from chartgen.chart.release_name import ReleaseNameLimit
 from chartgen.diagnostics import exporting_rejections
@@ -65,6 +65,9 @@ class Chart(ChartFields):
     @_use_chart_schema
     def files(self) -> dict[str, str]:
         """The content of each file, keyed and sorted by its path in the chart."""
+        # imported lazily, because `check` formats no files
+        from chartgen.chart import checksums, frozen, readme
+
         renamed_images = self.done.renamed if self.done is not None else {}
         files = {
             "Chart.yaml": format_block_yaml(self.chart_yaml),

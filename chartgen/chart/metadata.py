@@ -12,7 +12,6 @@ from functools import cache
 from typing import Any
 
 from chartgen import schema
-from chartgen.chart import images
 from chartgen.chart.models import ChangelogEntries, ChartFields, SignKey
 from chartgen.kubernetes import image_name
 from chartgen.kubernetes.accessors import get_map
@@ -43,6 +42,9 @@ USER_FIELDS = ("maintainers", "home", "sources", "icon")
 
 def build_chart_yaml(chart: ChartFields) -> dict[str, Any]:
     """Build the data of a chart's Chart.yaml."""
+    # imported lazily: `check` only reads metadata
+    from chartgen.chart import images
+
     renamed = chart.done.renamed if chart.done is not None else {}
     kept = chart.done.kept if chart.done is not None else None
     fingerprint, key_url = chart.sign_key or ("", "")

@@ -15,7 +15,6 @@ from chartgen.discovery.compiled_charts import is_compiled_by_chartgen
 from chartgen.findings import Rejected
 from chartgen.render import components, crds
 from chartgen.schema import consul_versions
-from chartgen.transforms import patch_files
 
 # file managers drop these into any directory that they display
 _FILE_MANAGER_FILES = (".DS_Store", "Thumbs.db", "desktop.ini")
@@ -102,6 +101,9 @@ def _collect_legacy_file_names(files: Mapping[str, bytes]) -> set[str]:
     manifests += [crd.file for version in consul_versions.load_supported_versions() for crd in crds.load_crds(version)]
     patch_count = files["Chart.yaml"].count(b"--patches sha256:")
     if patch_count:
+        # imported lazily: most charts have no patches
+        from chartgen.transforms import patch_files
+
         manifests.append(patch_files.OBJECTS_FILE)
     return {
         *_LEGACY_FILES.split(),

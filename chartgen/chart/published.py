@@ -1,7 +1,6 @@
 """Determine which charts in an output directory are published, and therefore immutable."""
 
 import hashlib
-import subprocess
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
@@ -71,6 +70,9 @@ def _find_committed_entry(root: Path, name: str, stored_index: index.Index) -> i
 
 def _find_git_ignored(root: Path, names: Iterable[str]) -> set[str]:
     """Return the `names` that git ignores. The result is empty outside a repository or without git."""
+    # imported lazily: few output directories have committed charts
+    import subprocess
+
     try:
         process = subprocess.run(
             ["git", "check-ignore", "--", *names], cwd=root, capture_output=True, text=True, check=False

@@ -7,6 +7,7 @@ from typing import Any
 
 import click
 
+from chartgen import schema
 from chartgen.cli import check_paths
 from chartgen.cli import options as common
 from chartgen.cli.chart_options import ChartSelection, chart_options, is_project_run
@@ -15,14 +16,13 @@ from chartgen.cli.exit_codes import USAGE_ERROR, get_exit_code
 from chartgen.cli.output import Output
 from chartgen.compiler import pipeline
 from chartgen.compiler.options import Options
-from chartgen.discovery import parent_values
 from chartgen.findings import Finding, Span, flatten_findings
 from chartgen.project.targets import TargetFinder
 from chartgen.report import text
 from chartgen.report.finding import attach_fallback_locations
 from chartgen.report.formats import FORMATS
 from chartgen.values.files import cache_pipes, get_display_name, is_empty_pipe
-from chartgen.values.inputs import ValuesArguments
+from chartgen.values.inputs import LoadedValues, ValuesArguments
 
 
 def _validate_chart_version(_: click.Context, __: click.Parameter, text: str | None) -> str | None:
@@ -171,13 +171,22 @@ def _check_inputs(inputs: ValuesArguments, options: Options, output: Output) -> 
         )
         return [Finding("nothing-checked", f"{name} is empty", spans=(Span(name, 0, 0),), hint=hint)]
     findings = [
-        finding
-        for part in parent_values.split_by_subchart(loaded)
-        for finding in pipeline.run_pipeline(part, options).findings
+        finding for part in _split_by_subchart(loaded) for finding in pipeline.run_pipeline(part, options).findings
     ]
     names = [*inputs.files, *(f"--{kind} {value}" for kind, value in inputs.flags)]
     output.detail(f"checked {', '.join(names)}: {text.format_severity_counts(findings) or 'no findings'}")
     return attach_fallback_locations(findings, inputs.files)
+
+
+def _split_by_subchart(loaded: LoadedValues) -> list[LoadedValues]:
+    """Split a parent chart's values into one set per Consul subchart. Return other values unchanged."""
+    file_keys = (source.data.keys() - {"global"} for source in loaded.sources if not source.edits)
+    if any(keys and keys <= schema.load_defaults().keys() for keys in file_keys):
+        return [loaded]
+    # imported lazily: a file that has only the Consul chart's own keys needs no classification
+    from chartgen.discovery import parent_values
+
+    return parent_values.split_by_subchart(loaded)
 
 
 def _print_check_summary(

@@ -19,7 +19,7 @@ from chartgen.project import BuildFile
 from chartgen.schema import consul_versions, suggest
 from chartgen.target import TargetCandidate, TargetOrigin, names
 from chartgen.target.names import NameRule
-from chartgen.transforms import Transforms, images, patch_files
+from chartgen.transforms import Transforms
 from chartgen.values.inputs import FLAGS, ValuesArguments
 
 CommandFunction: TypeAlias = Callable[..., int]
@@ -205,6 +205,9 @@ class TransformFlags(NamedTuple):
         """
         if self == TransformFlags():
             return None
+        # imported lazily: most charts have no transforms
+        from chartgen.transforms import images, patch_files
+
         try:
             registry = images.validate_mirror(self.mirror) if self.mirror is not None else ""
         except ValueError as error:

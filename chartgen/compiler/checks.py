@@ -8,7 +8,6 @@ from chartgen import rules, schema, values
 from chartgen.chart import Chart
 from chartgen.compiler.options import Options
 from chartgen.compiler.selection import Selector, create_selector
-from chartgen.discovery import other_files
 from chartgen.findings import (
     MAX_FINDINGS,
     Finding,
@@ -130,6 +129,9 @@ def find_schema_findings(
     """Return the schema errors. If the input is not a Consul values file, report that instead."""
     findings = validator.find_schema_errors(effective, sources, limit)
     if findings:
+        # imported lazily: valid values are no other program's file
+        from chartgen.discovery import other_files
+
         findings = other_files.summarize_wrong_file(findings, values.merge_sources(sources), sources)
     return [validator.locate_with_hints(finding, sources) for finding in findings]
 

@@ -11,8 +11,7 @@ from chartgen.findings import Finding, KeyPath
 from chartgen.kubernetes.image_name import parse_image_reference
 from chartgen.render import RenderResult
 from chartgen.schema import names
-from chartgen.transforms import TransformResult, Transforms, images, patching
-from chartgen.transforms.patching import RemovedObject
+from chartgen.transforms import TransformResult, Transforms
 from chartgen.values import MergedValues, tree
 from chartgen.values.placeholders import FULL_NAME, make_placeholder
 
@@ -26,6 +25,9 @@ def rewrite_value_images(checked: CheckResult, transforms: Transforms | None) ->
     checked = checked._replace(transforms=transforms)
     if transforms is None or transforms.images is None:
         return checked
+    # imported lazily: most charts have no transforms
+    from chartgen.transforms import images
+
     original = checked.merged
     image_sources = images.rewrite_images_in_values(original.effective, transforms.images)
     effective = original.effective
@@ -59,9 +61,12 @@ def transform_documents(
     transforms = checked.transforms
     if transforms is None:
         return rendered, None, ()
+    # imported lazily: most charts have no transforms
+    from chartgen.transforms import images, patching
+
     new_names: Mapping[str, str] = {}
     findings: tuple[Finding, ...] = ()
-    removed: tuple[RemovedObject, ...] = ()
+    removed: tuple[patching.RemovedObject, ...] = ()
     if transforms.patches:
         fixed = _get_fixed_names(checked.merged.effective)
         if at_install:

@@ -3,15 +3,7 @@
 from collections.abc import Mapping
 
 from chartgen.findings import Finding, Span
-from chartgen.manifests import (
-    api_validation,
-    images,
-    network_policies,
-    openshift,
-    pod_security,
-    references,
-    strict_schemas,
-)
+from chartgen.manifests import api_validation, images, network_policies, openshift, pod_security, references
 from chartgen.render import RenderResult
 from chartgen.values import MergedValues
 
@@ -42,5 +34,8 @@ def check_rendered_objects(
     findings += pod_security.check_pod_security(readable, merged)
     findings += openshift.check_openshift_crds(rendered.documents, merged, version)
     if schemas:
+        # imported lazily: few runs ask for the strict schemas
+        from chartgen.manifests import strict_schemas
+
         findings += strict_schemas.check_strict_schemas(rendered.documents, version, merged)
     return findings

@@ -7,7 +7,6 @@ import os.path
 from typing import NamedTuple
 
 from chartgen.compiler.selection import Selection
-from chartgen.project import reader
 from chartgen.values import files
 from chartgen.values.source import Source
 
@@ -42,6 +41,9 @@ def load_build_file(path: str = FILE) -> BuildFile:
 
 def parse_build_file(content: bytes, name: str = FILE) -> BuildFile:
     """Parse and validate the content of the build file `name`. Raise `Rejected` with all of its errors."""
+    # imported lazily: many runs have no build file
+    from chartgen.project import reader
+
     source = reader.parse_build_file_source(content, name)
     section = source.data.get("findings") or {}
     select, ignore = (tuple(section.get(key) or ()) for key in ("select", "ignore"))

@@ -16,7 +16,7 @@ from chartgen.findings import Finding, Rejected, Span
 from chartgen.project.file_source import ValuesFiles
 from chartgen.project.patterns import VariableBindings
 from chartgen.target import TargetCandidate, TargetOrigin
-from chartgen.transforms import Transforms, images, patch_files
+from chartgen.transforms import Transforms
 from chartgen.values.inputs import LoadedValues, load_sources
 from chartgen.values.source import Source
 
@@ -94,6 +94,9 @@ class Build(NamedTuple):
         """Load the chart's mirror, digests, patches and baseline, or return None if it has none of them."""
         if not (self.mirror or self.digests or self.patches or self.baseline):
             return None
+        # imported lazily: most charts have no transforms
+        from chartgen.transforms import images, patch_files
+
         try:
             registry = images.validate_mirror(self.mirror) if self.mirror else ""
         except ValueError as error:

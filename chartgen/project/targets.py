@@ -8,15 +8,13 @@ from typing import TYPE_CHECKING
 
 from chartgen.chart import metadata
 from chartgen.findings import Rejected
-from chartgen.project import BuildFile, patterns
-from chartgen.project.build import Build
-from chartgen.project.entries import expand_charts
-from chartgen.project.file_source import DiskFiles, normalize_path
+from chartgen.project import BuildFile
 from chartgen.target import TargetCandidate, TargetOrigin, intersect_candidates
 from chartgen.values.files import make_portable_names
 
 if TYPE_CHECKING:
     from chartgen.chart.index import Entry, Index
+    from chartgen.project.build import Build
 
 
 class TargetFinder:
@@ -27,7 +25,7 @@ class TargetFinder:
         self._defaults = self._build_file.source.data.get("defaults") or {}
         self._indexes: dict[str, Index] = {}
 
-    def add_previous_version(self, build: Build, pulled: Sequence["Entry"] = ()) -> Build:
+    def add_previous_version(self, build: "Build", pulled: Sequence["Entry"] = ()) -> "Build":
         """Return `build` with its previous chart version, from disk or from `pulled`, added as a target candidate."""
         return build.with_previous_version(self._read_index(build.output), pulled)
 
@@ -56,7 +54,7 @@ class TargetFinder:
             [metadata.inspect_chart(entry, TargetOrigin.PREVIOUS_VERSION) for _, entry in previous]
         )
 
-    def find_previous_version(self, build: Build) -> "Entry | None":
+    def find_previous_version(self, build: "Build") -> "Entry | None":
         """Return the index entry of a chart's previous version in its output directory."""
         return self._read_index(build.output).find_previous_entry(build.name, build.version)
 
@@ -72,18 +70,26 @@ class TargetFinder:
     def _get_default(self, key: str) -> str | None:
         """Return a value from `defaults`, or None if it is unset or contains path variables."""
         value: str | None = self._defaults.get(key)
-        return None if value is None or patterns.list_variables(value) else value
+        if value is None:
+            return None
+        # imported lazily, like the modules below: a check without chartgen.yaml needs none of them
+        from chartgen.project import patterns
 
-    def find_builds(self, files: Sequence[str]) -> Sequence[Build]:
+        return None if patterns.list_variables(value) else value
+
+    def find_builds(self, files: Sequence[str]) -> Sequence["Build"]:
         """Return the charts of `chartgen.yaml` that use the last of `files`."""
-        return (
-            self._builds_by_file.get(normalize_path(os.path.relpath(files[-1], self._root)), ())
-            if any(files[-1:])
-            else ()
-        )
+        if not self._build_file.has_charts or not any(files[-1:]):
+            return ()
+        from chartgen.project.file_source import normalize_path
+
+        return self._builds_by_file.get(normalize_path(os.path.relpath(files[-1], self._root)), ())
 
     @cached_property
-    def _builds_by_file(self) -> dict[str, list[Build]]:
+    def _builds_by_file(self) -> dict[str, list["Build"]]:
+        from chartgen.project.entries import expand_charts
+        from chartgen.project.file_source import DiskFiles
+
         builds: dict[str, list[Build]] = {}
         for build in expand_charts(self._build_file, DiskFiles(self._root)).builds:
             for file in build.files:

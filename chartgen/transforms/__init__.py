@@ -4,12 +4,14 @@
 """
 
 from collections.abc import Mapping
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from chartgen.target import TargetCandidate, TargetOrigin
-from chartgen.transforms.images import ImageRewrite
-from chartgen.transforms.patch_files import PatchFile
-from chartgen.transforms.patching import RemovedObject
+
+if TYPE_CHECKING:
+    from chartgen.transforms.images import ImageRewrite
+    from chartgen.transforms.patch_files import PatchFile
+    from chartgen.transforms.patching import RemovedObject
 
 
 class Baseline(NamedTuple):
@@ -34,8 +36,8 @@ class Transforms(NamedTuple):
     nothing.
     """
 
-    images: ImageRewrite | None = None
-    patches: tuple[PatchFile, ...] = ()
+    images: "ImageRewrite | None" = None
+    patches: tuple["PatchFile", ...] = ()
     baseline: Baseline | None = None
 
     @property
@@ -64,7 +66,7 @@ class TransformResult(NamedTuple):
     # the new name of each renamed image, by its old name
     renamed: Mapping[str, str] = {}
     # the objects that patches deleted
-    removed: tuple[RemovedObject, ...] = ()
+    removed: tuple["RemovedObject", ...] = ()
     # the content of each patch file
     patches: tuple[str, ...] = ()
     # the baseline objects whose formatting the chart preserves

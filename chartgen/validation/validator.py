@@ -11,7 +11,7 @@ from chartgen.findings import MAX_FINDINGS, Finding, Hint, KeyPath, format_path,
 from chartgen.findings.hints import remove, set_to
 from chartgen.schema import consul_versions, fast_validator, nodes, removed, templated
 from chartgen.schema.describe import format_with_type
-from chartgen.validation import unknown_keys, value_hints
+from chartgen.validation import value_hints
 from chartgen.validation.schema_errors import KEY_SUBJECTS, explain_schema_errors
 from chartgen.values import tree
 from chartgen.values.source import Source
@@ -123,6 +123,8 @@ def _explain_errors(
     errors: Sequence[Any], effective: Mapping[str, Any], user: Mapping[str, Any], sources: Sequence[Source]
 ) -> Iterator[Finding]:
     """Yield findings for jsonschema errors, recognizing removed keys and keys of other Consul versions."""
+    # imported lazily: valid values have no unknown keys
+    from chartgen.validation import unknown_keys
 
     def report_unknown_key(path: KeyPath, known: Mapping[str, Any], value: Any) -> Finding:
         return unknown_keys.explain_unknown_key(path, known, value, user)
@@ -201,5 +203,7 @@ def _suggest_anchor_prefix(finding: Finding, sources: Sequence[Source]) -> str:
     key = str(finding.path[0])
     lines = [source.spans[finding.path].text for source in sources if finding.path in source.spans]
     if key and any(re.match(r"[\"']?\s*:\s*&\S", line.partition(key)[2]) for line in lines):
+        from chartgen.validation import unknown_keys
+
         return unknown_keys.suggest_anchor_key(key)
     return ""

@@ -281,10 +281,21 @@ def test_closed_output_stream_is_ignored(arguments: list[str], closed: str, tmp_
 
 # slow imports that a valid values file does not need
 NOT_IN_A_CHECK = {
-    "chartgen.impact",
+    "chartgen.chart.frozen",
+    "chartgen.chart.images",
+    "chartgen.chart.readme",
     "chartgen.diff",
+    "chartgen.discovery.classify",
+    "chartgen.impact",
+    "chartgen.manifests.strict_schemas",
+    "chartgen.project.build",
     "chartgen.project.fleet",
+    "chartgen.project.patterns",
+    "chartgen.project.reader",
     "chartgen.publishing",
+    "chartgen.transforms.images",
+    "chartgen.transforms.patch_files",
+    "chartgen.validation.unknown_keys",
     "http.client",
     "jsonschema",
     "jsonschema_rs",
