@@ -43,7 +43,7 @@ properties:
                     type: string
                     minLength: 1
                   optional:
-                    description: Whether to build the chart without this file if the file does not exist.
+                    description: Whether to skip this values file if it does not exist.
                     type: boolean
                     default: false
         set: &set
@@ -53,8 +53,9 @@ properties:
           type: [object, "null"]
         consul: &consul
           description: >-
-            The Consul version to build the chart for, as a quoted string such as "2.0". The default is the version of
-            pinned images, then the previous chart's Consul version, then the latest supported version.
+            The Consul version to build the chart for, as a quoted string such as "2.0". The default is the Consul
+            version of any pinned images, then the previous chart's Consul version, and otherwise the latest supported
+            version.
           type: [string, "null"]
           pattern: ^[0-9]+\.[0-9]+$
           patternErrorMessage: >-
@@ -94,7 +95,8 @@ properties:
             type: string
         version: &version
           description: >-
-            The chart version: a semantic version, or `auto` to bump the version according to what changed.
+            The chart version. Use a semantic version, or `auto` to bump the version based on the changes since the
+            previous chart.
           type: string
           pattern: ^(auto|v?(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)(-[0-9A-Za-z.-]+)?(\+[0-9A-Za-z.-]+)?)$
           patternErrorMessage: "Expected auto, or a semantic version such as 1.4.0 or 2.0.0-rc.1"
@@ -124,7 +126,7 @@ properties:
           type: [string, "null"]
           minLength: 1
         digests: &digests
-          description: A file that lists the digests to pin images to.
+          description: A file with image digests, used to pin the chart's images.
           type: [string, "null"]
           minLength: 1
         patches: &patches
@@ -148,11 +150,11 @@ properties:
               description: The URL of the public key.
               type: string
               pattern: ^https?://
-              patternErrorMessage: "Expected a URL that starts with https://"
+              patternErrorMessage: "Expected a URL that starts with http:// or https://"
         baseline: &baseline
           description: >-
-            A file with the running release's manifests, from `helm get manifest`. Equivalent objects keep the
-            formatting they have in that file. Defaults to the baseline saved next to the last values file.
+            A file with the running release's manifests, from `helm get manifest`. Objects that are equivalent to those
+            in the file keep the file's formatting. Defaults to the baseline saved next to the last values file.
           type: [string, "null"]
           minLength: 1
         maintainers: &maintainers

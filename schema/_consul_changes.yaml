@@ -638,7 +638,9 @@ advice:
     consequence: restarts
     label: *operator
     about: join addresses
-    reason: restarted agents will use none of their current join addresses ($options), so they may join another cluster or none
+    reason: >-
+      restarted agents will use none of their current join addresses ($options), so they may join a different cluster or
+      fail to join
     steps:
     - Before the upgrade, check that the new addresses belong to the same cluster. To be safe, keep an old address for one upgrade.
     source: "Consul: Agent configuration reference, “retry_join”"
@@ -669,10 +671,10 @@ advice:
     consequence: restarts
     label: *operator
     about: ACL login
-    reason: pods will log in to Consul differently ($options), and a pod that cannot log in does not start
+    reason: pods will log in to Consul differently ($options), and a pod that cannot log in will not start
     steps:
-    - Check that the servers can reach the Kubernetes API, and that the binding rule matches the service accounts of all mesh workloads.
-    - Upgrade, and restart one mesh workload as a test before the others.
+    - Check that the servers can reach the Kubernetes API, and that the binding rule matches the ServiceAccounts of all mesh workloads.
+    - Upgrade, restart one mesh workload, and check that it works before you restart the others.
     source: "Consul: Kubernetes auth method"
 
   mesh-membership:
@@ -696,7 +698,7 @@ advice:
       upstreams, and enabling it blocks callers outside the mesh
     steps:
     - Before the upgrade, set the annotation consul.hashicorp.com/transparent-proxy on workloads that must keep their current mode.
-    - Upgrade, and restart one mesh workload as a test before the others.
+    - Upgrade, restart one mesh workload, and check that it works before you restart the others.
     source: "Consul on Kubernetes: Enable transparent proxy mode"
 
   loaded-volumes:
@@ -737,7 +739,8 @@ advice:
     consequence: restarts
     label: *operator
     about: other agent options
-    reason: chartgen cannot tell whether agents with the old and the new values of these options work together ($options)
+    reason: >-
+      chartgen cannot tell whether agents with the old and new values of these options will work together ($options)
     steps:
     - Look up each option in Consul's agent configuration reference, and try the upgrade and its rollback on a test cluster first.
     source: "Consul: Agent configuration reference"
@@ -748,7 +751,8 @@ advice:
     about: multiport conversion
     reason: >-
       each `helm upgrade` will run Job/$job, which rewrites and restarts workloads; a rollback does not undo that. Argo
-      CD renders every sync as an installation and never runs the Job, so with Argo CD, annotate the workloads yourself
+      CD renders every sync as a fresh `helm install` and never runs the Job, so with Argo CD, annotate the workloads
+      manually
     steps:
     - >-
       Try the conversion in one namespace first (connectInject.k8sAllowNamespaces). DECOMMISSION removes every injected workload from
@@ -764,7 +768,7 @@ advice:
     reason: each upgrade will run Job/$job, which rewrites the cluster's Gateways and routes; a rollback does not undo that
     steps:
     - Back up the Gateways, routes and ReferenceGrants.
-    - After the upgrade, copy the generated manifests into your sources, and disable global.generateManifests.
+    - After the upgrade, copy the generated manifests into your repository, and disable global.generateManifests.
     source: "Consul: API gateway, “Resource upgrade”"
 
 # Features that a running cluster changes one level at a time (`chartgen/impact/migrations.py`). Level 0 is "disabled".
@@ -909,8 +913,8 @@ migrations:
       before: ["Disable the features that require ACLs, such as audit logs."]
       text: "Disable ACLs. Upgrade, and wait until all servers have restarted:"
       after:
-      - {text: "Restart the mesh workloads right away, as their proxies can no longer log in.", only: mesh}
-      - Keep the Secrets with tokens. ACLs cannot be bootstrapped a second time.
+      - {text: "Restart the mesh workloads right away, because their proxies can no longer log in.", only: mesh}
+      - Keep the Secrets that hold the ACL tokens. ACLs cannot be bootstrapped a second time.
     - effect: servers will allow every request without a token, and every call between mesh services that no intention denies
       text: "Allow everything by default. Upgrade, and wait until all servers have restarted:"
     source: "Consul: Bootstrap the ACL system; ACLs on Kubernetes"

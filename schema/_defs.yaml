@@ -13,7 +13,7 @@ nullableString:
 
 name:
   title: Kubernetes name
-  description: The name of a Kubernetes object, in lowercase letters, digits, `-` and `.`.
+  description: The name of a Kubernetes object, consisting of lowercase letters, digits, `-` and `.`.
   type: [string, "null"]
   maxLength: 253
   pattern: '^([a-z0-9][a-z0-9.-]*)?$'
@@ -21,7 +21,7 @@ name:
 
 consulName:
   title: Consul name
-  description: The name of a Consul namespace, partition or service, in letters, digits and `-`.
+  description: The name of a Consul namespace, partition or service. Use letters, digits and `-`.
   type: string
   maxLength: 64
   pattern: '^[A-Za-z0-9]([A-Za-z0-9_.-]*[A-Za-z0-9])?$'
@@ -29,11 +29,11 @@ consulName:
 
 consulNamespace:
   title: Consul namespace
-  description: The name of a Consul namespace, in letters, digits and `-`.
+  description: The name of a Consul namespace, consisting of letters, digits and `-`.
   type: [string, "null"]
   maxLength: 64
   pattern: '^([A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)?$'
-  patternErrorMessage: letters, digits and inner "-" (a Consul namespace)
+  patternErrorMessage: letters, digits and "-", starting and ending with a letter or digit (a Consul namespace)
 
 namespaces:
   title: Kubernetes namespaces
@@ -64,7 +64,7 @@ vaultRole:
   description: Name of a role in Vault's Kubernetes auth method.
   type: [string, "null"]
   pattern: '^[^ \t\r\n/]*$'
-  patternErrorMessage: a role name without spaces or slashes
+  patternErrorMessage: a Vault role name without spaces or slashes
 
 vaultPath:
   title: Vault path
@@ -130,18 +130,18 @@ hostPath:
   description: An absolute path on the node, without `..`.
   type: string
   pattern: '^(/([^/.\n][^/\n]*|\.([^/.\n][^/\n]*)?|\.\.[^/\n]+)?)+$'
-  patternErrorMessage: a path that starts with /, without ..
+  patternErrorMessage: an absolute path without ".." segments
 
 optionalHostPath:
   title: optional host path
-  description: An absolute path on the node, without `..`; null for none.
+  description: An absolute path on the node, without `..`. Can be null.
   type: [string, "null"]
   pattern: '^(/([^/.\n][^/\n]*|\.([^/.\n][^/\n]*)?|\.\.[^/\n]+)?)*$'
-  patternErrorMessage: a path that starts with /, without ..
+  patternErrorMessage: an absolute path without ".." segments
 
 namespaceName:
   title: Kubernetes namespace
-  description: The name of a Kubernetes namespace, in lowercase letters, digits and `-`.
+  description: The name of a Kubernetes namespace, consisting of lowercase letters, digits and `-`.
   type: [string, "null"]
   maxLength: 63
   pattern: '^([a-z0-9]([a-z0-9-]*[a-z0-9])?)?$'
@@ -188,7 +188,7 @@ port:
 
 optionalPort:
   title: optional port
-  description: A TCP or UDP port number, 1 to 65535; null for none.
+  description: A TCP or UDP port number, 1 to 65535. Can be null.
   type: [integer, "null"]
   minimum: 1
   maximum: 65535
@@ -442,8 +442,8 @@ podAffinityTerm:
   required: [topologyKey]
   properties:
     labelSelector: {$ref: "#/$defs/labelSelector", description: Selects the pods that the rule applies to.}
-    matchLabelKeys: {type: array, items: {type: string}, description: Label keys; the rule applies only to pods with the same values for these labels as the new pod.}
-    mismatchLabelKeys: {type: array, items: {type: string}, description: Label keys; the rule applies only to pods whose values for these labels differ from the new pod's.}
+    matchLabelKeys: {type: array, items: {type: string}, description: Keys of labels whose values must match the new pod's for the rule to apply.}
+    mismatchLabelKeys: {type: array, items: {type: string}, description: Keys of labels whose values must differ from the new pod's for the rule to apply.}
     namespaceSelector: {$ref: "#/$defs/labelSelector", description: Selects the namespaces to search for matching pods.}
     namespaces: {type: array, items: {type: string}, description: Namespaces to search for matching pods.}
     topologyKey: {type: string, description: Node label that defines the topology domain.}
@@ -551,8 +551,8 @@ topologySpreadConstraints:
       maxSkew: {type: integer, minimum: 1, maximum: 2147483647, description: Maximum difference in pod count between two topology domains.}
       topologyKey: {type: string, description: Node label that defines the topology domain.}
       whenUnsatisfiable: {enum: [DoNotSchedule, ScheduleAnyway], description: What the scheduler does if the constraint cannot be met.}
-      labelSelector: {$ref: "#/$defs/labelSelector", description: The pods that are counted.}
-      matchLabelKeys: {type: array, items: {type: string}, description: Label keys; only pods with the same values for these labels as the new pod are counted.}
+      labelSelector: {$ref: "#/$defs/labelSelector", description: Selects the pods to count in each topology domain.}
+      matchLabelKeys: {type: array, items: {type: string}, description: Keys of labels whose values must match the new pod's for a pod to be counted.}
       minDomains: {type: integer, minimum: 1, maximum: 2147483647, description: Minimum number of eligible domains.}
       nodeAffinityPolicy: {enum: [Honor, Ignore], description: Whether node affinity limits the eligible domains.}
       nodeTaintsPolicy: {enum: [Honor, Ignore], description: Whether taints limit the eligible domains.}
@@ -575,7 +575,7 @@ resources: &resources
   x-subject: the container
   description: >-
     CPU and memory requests and limits of a container (`resources`), as a map; some values also accept a YAML string.
-    Setting one quantity keeps the other defaults; null removes a default.
+    Quantities that you omit keep their defaults; null removes a default.
   type: [object, string, "null"]
   properties:
     requests:
@@ -584,7 +584,7 @@ resources: &resources
       properties:
         memory:
           $ref: "#/$defs/quantity"
-          description: Memory request for {subject}. The pod stays Pending if no node has this much available.
+          description: Memory request for {subject}. The pod will stay Pending if no node has enough unreserved memory.
           examples: [256Mi]
         cpu:
           $ref: "#/$defs/quantity"
@@ -619,7 +619,7 @@ resources: &resources
         '^([a-z0-9.-]+/[A-Za-z0-9._-]+|hugepages-[0-9A-Za-z]+)$': {$ref: "#/$defs/quantity"}
     claims:
       type: array
-      description: Devices that the container uses, by the name of the pod's resource claim.
+      description: Resource claims of the pod that this container uses.
       items:
         type: object
         properties:
@@ -636,7 +636,7 @@ resourcesMap:
   <<: *resources
   title: resources
   description: >-
-    CPU and memory requests and limits of a container (`resources`). Setting one quantity keeps the other defaults; null
+    CPU and memory requests and limits of a container (`resources`). Quantities that you omit keep their defaults; null
     removes a default.
   type: [object, "null"]
 
@@ -664,7 +664,7 @@ windowsOptions:
     gmsaCredentialSpec: {type: string, description: Credential specification of a group managed service account.}
     gmsaCredentialSpecName: {type: string, description: Name of the credential specification.}
     hostProcess: {type: boolean, description: Whether the container runs as a host process.}
-    runAsUserName: {type: string, description: Windows user.}
+    runAsUserName: {type: string, description: Windows user that the container runs as.}
 
 podSecurityContext:
   title: pod security context
@@ -700,7 +700,7 @@ containerSecurityContext:
   type: [object, "null"]
   properties:
     allowPrivilegeEscalation: {type: boolean, description: Whether a process may gain more privileges than its parent.}
-    privileged: {type: boolean, description: Whether the container has all privileges of the host.}
+    privileged: {type: boolean, description: Whether the container runs in privileged mode.}
     readOnlyRootFilesystem: {type: boolean, description: Whether the root file system is read-only.}
     runAsNonRoot: {type: [boolean, "null"], description: Whether the container must run as a non-root user.}
     runAsGroup: {type: [integer, "null"], minimum: 0, maximum: 2147483647, description: Group ID of the processes.}
@@ -793,7 +793,7 @@ httpGet:
     path: {type: string, description: Path of the URL.}
     port: {type: [integer, string], description: Number or name of the port.}
     host: {type: string, description: Host to connect to; defaults to the pod IP.}
-    scheme: {enum: [HTTP, HTTPS], description: Protocol.}
+    scheme: {enum: [HTTP, HTTPS], description: Network protocol to use.}
     httpHeaders: {$ref: "#/$defs/httpHeaders", description: Headers of the request.}
 
 tcpSocket:
@@ -839,13 +839,13 @@ envVar:
     value: {type: string, description: Value of the variable.}
     valueFrom:
       type: object
-      description: Where the value comes from.
+      description: Source of the environment variable's value.
       properties:
         fieldRef:
           type: object
           description: A field of the pod.
           properties:
-            apiVersion: {type: string, description: Version of the pod's schema.}
+            apiVersion: {type: string, description: API version that the field path refers to.}
             fieldPath: {type: string, description: Path of the field.}
         resourceFieldRef:
           type: object
@@ -894,8 +894,8 @@ container:
         type: object
         properties:
           prefix: {type: string, description: Prefix for each variable name.}
-          configMapRef: {$ref: "#/$defs/objectRef", description: A ConfigMap.}
-          secretRef: {$ref: "#/$defs/objectRef", description: A Secret.}
+          configMapRef: {$ref: "#/$defs/objectRef", description: ConfigMap to read the variables from.}
+          secretRef: {$ref: "#/$defs/objectRef", description: Secret to read the variables from.}
     ports:
       type: array
       description: Ports that the container listens on.
@@ -905,9 +905,9 @@ container:
         properties:
           name: {type: string, maxLength: 15, description: Name of the port.}
           containerPort: {$ref: "#/$defs/port"}
-          hostPort: {$ref: "#/$defs/port", description: Node port that is mapped to the container port.}
+          hostPort: {$ref: "#/$defs/port", description: Host port that is mapped to the container port.}
           hostIP: {type: string, description: Node IP address that the host port binds to.}
-          protocol: {enum: [TCP, UDP, SCTP], description: Protocol.}
+          protocol: {enum: [TCP, UDP, SCTP], description: Network protocol to use.}
     resources: {$ref: "#/$defs/resourcesMap"}
     securityContext: {$ref: "#/$defs/containerSecurityContext"}
     volumeMounts: &volumeMounts
@@ -958,7 +958,7 @@ container:
             required: [operator]
             properties:
               operator: {enum: [In, NotIn], description: How the exit code is compared.}
-              values: {type: array, items: {type: integer, minimum: 0, maximum: 255}, description: Exit codes.}
+              values: {type: array, items: {type: integer, minimum: 0, maximum: 255}, description: Exit codes for the In and NotIn operators.}
     resizePolicy:
       type: array
       description: Whether resizing a resource restarts the container.
@@ -970,7 +970,7 @@ container:
           restartPolicy: {enum: [NotRequired, RestartContainer], description: Whether resizing the resource restarts the container.}
     stdin: {type: boolean, description: Whether standard input stays open.}
     stdinOnce: {type: boolean, description: Whether standard input closes after the first session.}
-    tty: {type: boolean, description: Whether the container has a terminal.}
+    tty: {type: boolean, description: Whether to allocate a TTY for the container.}
     terminationMessagePath: {type: string, description: File that the termination message is read from.}
     terminationMessagePolicy: {enum: [File, FallbackToLogsOnError], description: Where the termination message comes from.}
   examples:
@@ -1015,7 +1015,7 @@ additionalSpec:
     externalTrafficPolicy: {enum: [Cluster, Local], description: Local preserves the client IP and routes only to pods on the receiving node.}
     healthCheckNodePort: {$ref: "#/$defs/nodePort", description: Node port for the load balancer's health check when the traffic policy is Local.}
     internalTrafficPolicy: {enum: [Cluster, Local], description: Whether in-cluster traffic stays on its node.}
-    ipFamilies: {type: array, items: {enum: [IPv4, IPv6]}, description: Address families.}
+    ipFamilies: {type: array, items: {enum: [IPv4, IPv6]}, description: IP families of the Service.}
     ipFamilyPolicy: {enum: [SingleStack, PreferDualStack, RequireDualStack], description: Whether the Service is single-stack or dual-stack.}
     loadBalancerClass: {type: string, description: Load balancer implementation.}
     loadBalancerIP: {$ref: "#/$defs/ipAddress", description: "Static IP address of the load balancer, if the provider supports it."}
@@ -1030,8 +1030,8 @@ additionalSpec:
           name: {type: string, description: Name of the port; must be unique in the Service.}
           port: {$ref: "#/$defs/port", description: Port of the Service.}
           targetPort: {type: [integer, string], description: Number or name of the pod port; defaults to the Service port.}
-          nodePort: {$ref: "#/$defs/nodePort", description: Node port.}
-          protocol: {enum: [TCP, UDP, SCTP], description: Protocol.}
+          nodePort: {$ref: "#/$defs/nodePort", description: Port to open on every node for a NodePort or LoadBalancer Service.}
+          protocol: {enum: [TCP, UDP, SCTP], description: Network protocol to use.}
           appProtocol: {type: string, description: "Application protocol, such as kubernetes.io/h2c."}
     publishNotReadyAddresses: {type: boolean, description: Whether pods that are not ready get traffic.}
     selector: {type: object, additionalProperties: {type: string}, description: Pod selector that replaces the chart's selector.}
@@ -1134,7 +1134,7 @@ pod:
       description: Constraints for spreading the pods across zones or nodes.
     priorityClassName:
       $ref: "#/$defs/name"
-      description: PriorityClass of the pods.
+      description: PriorityClass name for the pods.
       examples: [system-cluster-critical]
     securityContext:
       $ref: "#/$defs/podSecurityContext"

@@ -5,7 +5,7 @@
 alias-bomb:
   weight: refused
   about: text
-  text: The aliases in the file expand to far more values than any chart needs. Replace the aliases with their values.
+  text: The file's YAML aliases expand to more values than chartgen allows. Replace the aliases with their values.
 bad-consul-version:
   weight: refused
   about: chart
@@ -38,7 +38,7 @@ byte-order-mark:
   weight: refused
   about: whole text
   text: >-
-    The file contains a byte order mark that is not at the start, so the mark becomes part of a key. Remove the mark.
+    A byte order mark in the middle of the file becomes part of a key. Remove the character U+FEFF.
   hint: remove the invisible character U+FEFF, which often comes from concatenating files
 digits-lost:
   weight: unwise
@@ -113,7 +113,7 @@ lost-by-helm:
   weight: unwise
   about: text
   text: >-
-    Helm drops an empty value at the end of a --set flag if the value is in a new list item. chartgen keeps the value.
+    If a --set flag ends by assigning an empty value in a new list item, Helm drops the value but chartgen keeps it.
   hint: end the flag with a comma so that Helm keeps the value
 merge-after-key:
   weight: unwise
@@ -123,7 +123,7 @@ merge-after-key:
 nesting-too-deep:
   weight: refused
   about: text
-  text: The values are nested more deeply than any chart needs.
+  text: The values exceed the maximum nesting depth.
 no-values:
   weight: unwise
   about: chart
@@ -157,8 +157,8 @@ old-values-wrong:
   weight: note
   about: chart
   text: >-
-    The old values in a comparison have errors that the official chart accepts. These errors may already be fixed in the
-    new values.
+    The old values in a comparison have errors, although the official chart accepts them. These errors may already be
+    fixed in the new values.
 stdin-twice:
   weight: refused
   about: setup
@@ -166,7 +166,7 @@ stdin-twice:
 too-many-values:
   weight: refused
   about: text
-  text: The file contains far more values than any chart needs. Check that you passed the right file.
+  text: The file exceeds the maximum number of values. Check that you passed the right file.
 unknown-anchor:
   weight: refused
   about: text
@@ -249,7 +249,7 @@ cannot-be-signed:
 chart-differs:
   weight: refused
   about: chart
-  text: Rebuilding the chart from its values does not produce this file. The file or the values were modified.
+  text: This file differs from the result of rebuilding the chart. The file or the chart's values were modified after the build.
 made-by-another:
   weight: refused
   about: chart
@@ -284,7 +284,7 @@ previous-missing:
   weight: refused
   about: setup
   text: >-
-    chartgen compares the chart with the latest archive to choose the next version, but that archive is not in the
+    chartgen needs the chart's latest archive to choose the next version, but that archive is missing from the output
     directory.
   hint: copy the archive to this path, or remove its entry from index.yaml if the version is unused
 different-cluster:
@@ -382,8 +382,8 @@ incompatible-image:
   about: object
   text: >-
     A container uses a command, flag or agent option that its image version does not support, so it will exit at
-    startup. Images with a custom tag or only a digest are not checked. If the tag does not settle whether the image has
-    the feature, the finding is a warning.
+    startup. Images with a custom tag or only a digest are not checked. The finding is a warning if support cannot be
+    determined from the tag.
 pod-not-restricted:
   weight: unwise
   about: object
@@ -419,7 +419,7 @@ patch-renames:
 patch-without-object:
   weight: refused
   about: chart
-  text: The chart has no such object with these values. The object may be disabled or have a different name.
+  text: With these values, the chart does not contain this object. The object may be disabled or have a different name.
 no-chart:
   weight: refused
   about: chart
@@ -462,8 +462,8 @@ ambiguous-path:
   weight: refused
   about: chart
   text: >-
-    A path in `chartgen.yaml` has several variables, and this file matches them in more than one way. Separate the
-    variables with a /.
+    This file matches a path in `chartgen.yaml` in more than one way, so the values of the path's variables are
+    ambiguous. Separate the variables with a slash.
 bad-chart-name:
   weight: refused
   about: chart
@@ -527,11 +527,11 @@ bad-format:
 bad-value:
   weight: harmful
   about: value
-  text: The key does not accept this value.
+  text: The value is not valid for this key.
 missing-key:
   weight: harmful
   about: entry
-  text: An entry is missing a required key.
+  text: A map or list item is missing a required key.
 not-a-list:
   weight: refused
   about: chart
@@ -561,13 +561,13 @@ needs-newer-chart:
   weight: note
   about: chart
   text: >-
-    `chartgen migrate` converted values that older chart versions still need. Installing the result with such a version
-    will change or delete objects, so keep the previous values for all upgrade steps before the version in the message.
-    It is an error if the file's deployment pins such a version.
+    `chartgen migrate` converted values that older chart versions still need. Installing the converted values with an
+    older version will change or delete objects, so keep the previous values until you reach the version in the message.
+    The finding is an error if a deployment that uses the file pins an older version.
 section-not-a-map:
   weight: refused
   about: chart
-  text: A section must be a map. Any other value replaces all the keys in the section.
+  text: A section such as `server` must be a map. Any other type would replace all the keys in the section.
 section-set-to-null:
   weight: refused
   about: chart
@@ -591,8 +591,8 @@ chart-version-assumed:
   weight: note
   about: chart
   text: >-
-    The pinned chart version is a range, is not recorded or is very old. The note says which version the values were
-    checked against, and what was not checked.
+    The chart version is unpinned, a range, unknown to chartgen, or too old to check fully. The note says which version
+    the values were checked against, and what was not checked.
 chart-version-unknown:
   weight: unwise
   about: chart
@@ -690,7 +690,7 @@ text-respelt:
 dangling-reference:
   weight: harmful
   about: object
-  text: An object refers to another object that neither the chart nor its Jobs create.
+  text: An object refers to another object, but neither the chart nor its Jobs will create the referenced object.
 no-such-field:
   weight: unwise
   about: object
@@ -751,11 +751,11 @@ template-error:
 unknown-field:
   weight: refused
   about: chart
-  text: The object has no such field with these values.
+  text: With these values, the object does not contain this field.
 unknown-object:
   weight: refused
   about: chart
-  text: The chart has no such object with these values. The object may be disabled or have a different name.
+  text: With these values, the chart does not contain this object. The object may be disabled or have a different name.
 unwritable-value:
   weight: refused
   about: chart
@@ -780,7 +780,7 @@ no-merge-base:
   about: chart
   text: >-
     `--changed-since` compares with the merge base of the branch, which a shallow clone may not contain. chartgen then
-    compares with the revision itself, so other people's changes can appear, reversed, as changes on the branch.
+    compares with the revision itself, so it can look as if the branch reverts other people's changes.
   hint: >-
     set `fetch-depth: 0` in GitHub's checkout action, or fetch the full history with `git fetch --unshallow`
 harmful-upgrade:

@@ -232,7 +232,7 @@ connectInject.imageEnvoy:
   default_pattern: (docker.io/)?envoyproxy/envoy[a-z-]*:.*
 connectInject.prepareDataplanesUpgrade:
   last: 0.49.8
-  why: it only prepared the upgrade to consul-dataplane in chart 1.0
+  why: it was only needed for the upgrade to consul-dataplane in chart version 1.0
   advice: remove it
   drop: true
 
@@ -258,7 +258,7 @@ controller.aclToken:
   advice: set connectInject.aclInjectToken to a token that can also write configuration entries
 controller.logLevel:
   last: 0.49.8
-  why: the controllers share the injector's log
+  why: the controllers write to the injector's log
   advice: remove it; connectInject.logLevel sets the log level of the injector and the controllers
   drop: true
 controller.replicas:

@@ -46,7 +46,7 @@
   - what: Mesh workloads will keep their old proxies; Consul 2.0 supports only dataplanes 1.9 and later.
     when: facts.connect_inject
     before: [Plan a restart of all mesh workloads.]
-    after: ["Restart the mesh workloads soon after the servers, one of each kind first."]
+    after: ["Restart the mesh workloads soon after the servers. Start with one workload of each kind, and check that it becomes ready."]
     rollback: [Plan another restart of all mesh workloads.]
     source: D
 
@@ -55,8 +55,8 @@
     before:
     - >-
       To register only one port and prepare for Consul 2.1, set the annotation consul.hashicorp.com/connect-service-port
-      on pods with several ports.
-    after: [Check the registration of a service whose pods have several ports.]
+      on multiport pods.
+    after: [Check that multiport services are registered with the ports that you expect.]
     source: D, C
 
   - what: API gateway pods will restart with the new proxy.
@@ -69,7 +69,7 @@
 
   - what: Terminating gateways will get their TLS certificates for external services through SDS, and reload them without a restart.
     when: facts.terminating_gateways
-    after: ["Send a request to each TLS service behind a terminating gateway, which now gets its certificates through SDS."]
+    after: ["Check that each TLS service behind a terminating gateway responds, because the gateways now get their certificates through SDS."]
     source: D
 
   - what: The servers' HTTP API timeouts will increase from 30 seconds to 15 minutes.
@@ -93,8 +93,8 @@
     - text: "Check that the cluster runs Kubernetes 1.30 to 1.35, and 1.32 or later if 2.1 is next:"
       run: [kubectl version]
     - text: >-
-        Charts before 1.8.14 and all 1.9 charts include the CRDs of GRPCRoute, TLSRoute and UDPRoute, which Helm will delete with all
-        such routes. If you upgrade from one of these charts, keep the CRDs:
+        Chart versions before 1.8.14 and all 1.9 versions include the GRPCRoute, TLSRoute and UDPRoute CRDs. Helm will
+        delete these CRDs and all routes of these kinds. If you upgrade from one of these charts, keep the CRDs:
       run:
       - >-
         kubectl annotate crd grpcroutes.gateway.networking.k8s.io tlsroutes.gateway.networking.k8s.io
@@ -114,7 +114,7 @@
 "2.1":
   rolls_back_to: "2.0"
   rows:
-  - what: Consul's components will be able to log in only from the release's namespace. The ACL Job will rewrite the rules of all enabled components.
+  - what: Consul's components will be able to log in only from the release's namespace. The ACL Job will rewrite the binding rules of all enabled components.
     when: facts.acls
     before: [Move Consul components that run in other namespaces into the release's namespace.]
     after:
@@ -129,23 +129,24 @@
     when: facts.connect_inject and not values.connectInject.multiportServiceRegistration.enabled
     before:
     - >-
-      Set the annotation consul.hashicorp.com/connect-service-port on injected pods with several named ports, which will be rejected
-      otherwise. With Consul Enterprise, you can enable connectInject.multiportServiceRegistration instead.
-    after: [Restart one mesh workload of each kind as a test.]
+      Set the annotation consul.hashicorp.com/connect-service-port on injected pods that have several named ports.
+      Otherwise these pods will be rejected. With Consul Enterprise, you can enable
+      connectInject.multiportServiceRegistration instead.
+    after: [Restart one mesh workload of each kind and check that its new pods become ready.]
     source: D, C
 
-  - what: Argo CD will not run the Job that converts workloads with several ports.
+  - what: Argo CD will not run the Job that converts multiport workloads.
     when: global.argocd.enabled and values.connectInject.multiportServiceRegistration.conversionStrategy not in (none, "NONE")
     before:
     - >-
-      Annotate workloads with several ports yourself. conversionStrategy has no effect with Argo CD, which renders every sync as an
-      installation.
+      Add the annotation consul.hashicorp.com/connect-service-port to multiport workloads manually. conversionStrategy
+      has no effect with Argo CD, which renders every sync as a fresh `helm install`.
     source: C
 
   - what: New pods will redirect their traffic with nftables instead of iptables.
     when: facts.connect_inject and values.connectInject.transparentProxy.defaultEnabled
     before: ["Check that all nodes run Linux 5.2 or later, which the nftables rules require."]
-    after: [Start one new injected pod on each kind of node.]
+    after: ["Start a new injected pod in each node pool, and check that it becomes ready and can reach its upstreams."]
     source: D
 
   - what: The CNI plugin requires nft and nsenter on each node.
@@ -173,8 +174,8 @@
     - text: "Back up the Gateways and routes, including those of other controllers:"
       run: ["kubectl get gateways,httproutes,tcproutes,referencegrants --all-namespaces --output yaml > gateways.yaml"]
     - >-
-      In your sources, change TCPRoutes to v1 and ReferenceGrants to v1beta1. If the platform provides these CRDs (GKE Autopilot),
-      set global.installK8sNetworkingCRDs: false.
+      In your manifests, change TCPRoutes to v1 and ReferenceGrants to v1beta1. If the platform provides these CRDs (GKE
+      Autopilot), set global.installK8sNetworkingCRDs: false.
     after:
     - text: "Check that the routes are Accepted:"
       run: [kubectl get tcproutes.v1.gateway.networking.k8s.io --all-namespaces --output yaml]
@@ -212,7 +213,7 @@
   - what: An API gateway with TLS.Enabled will serve HTTPS, even on listeners without a certificate.
     when: facts.connect_inject
     before: ["Remove the annotation consul.hashicorp.com/tls-enabled from Gateways, or prepare clients for HTTPS with Consul's CA."]
-    after: [Send a request to each API gateway listener.]
+    after: [Check that each API gateway listener responds with the protocol that its clients expect.]
     rollback: [Expect listeners without a certificate to serve HTTP again.]
     source: D
 
@@ -243,7 +244,7 @@
   - what: Agents will offer a post-quantum key exchange on all interfaces with TLS 1.3.
     when: >-
       "TLSv1_3" in (values.server.extraConfig | string) or "TLSv1_3" in (values.client.extraConfig | string)
-    after: ["Test each TLS interface of the agents. To postpone the post-quantum key exchange, set tls_ecdh_curves to X25519."]
+    after: ["Check that clients can still connect to each of the agents' TLS interfaces. To postpone the post-quantum key exchange, set tls_ecdh_curves to X25519."]
     rollback: [Remove tls_ecdh_curves from the agents' configuration.]
     source: D, rollback I
 

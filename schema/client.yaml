@@ -1,6 +1,6 @@
 description: >-
-  Consul client agents, one per node (a DaemonSet). The service mesh no longer needs them; they serve applications that
-  use a node-local agent.
+  Consul client agents, one per node (a DaemonSet). Only applications that use a node-local agent need them; the service
+  mesh does not.
 type: object
 properties:
   enabled:
@@ -90,20 +90,21 @@ properties:
       client:
         $ref: "#/$defs/containerSecurityContext"
         default: null
-        description: Security context of the client container; null uses a restricted default.
+        description: Security context of the client container; null uses the chart's restrictive default.
       aclInit:
         $ref: "#/$defs/containerSecurityContext"
         default: null
         description: >-
-          Security context of the init container that performs the client agent's ACL login; null uses a restricted
-          default.
+          Security context of the init container that performs the client agent's ACL login; null uses the chart's
+          restrictive default.
       tlsInit:
         $ref: "#/$defs/containerSecurityContext"
         default: null
         description: >-
-          Security context of the init container that creates the client certificate; null uses a restricted default.
+          Security context of the init container that creates the client certificate; null uses the chart's restrictive
+          default.
   aclInit:
-    description: The init container that logs the client agent in when ACLs are enabled.
+    description: The init container that performs the client agent's ACL login if ACLs are enabled.
     properties:
       startupStagger:
         description: A random delay before login, so that client agents that start together do not overload the servers.
@@ -171,7 +172,7 @@ properties:
   priorityClassName:
     $ref: "#/$defs/name"
     default: ""
-    description: PriorityClass of the client pods; empty uses the cluster's default priority.
+    description: PriorityClass name for the client pods; empty uses the cluster's default priority.
     examples: [system-node-critical]
   annotations:
     $ref: "#/$defs/annotations"

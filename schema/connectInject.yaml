@@ -14,7 +14,8 @@ properties:
     default: 1
     description: >-
       Number of injector pods. All pods serve the webhook, and an elected leader runs the controllers. With
-      `failurePolicy: Fail`, no pod can start while a single replica is down, so use 3 for high availability.
+      `failurePolicy: Fail`, new pods in the selected namespaces are rejected while no replica is ready, so use 3 for
+      high availability.
   image:
     $ref: '#/$defs/optionalImage'
     default:
@@ -56,8 +57,8 @@ properties:
         $ref: "#/$defs/intOrPercent"
         default:
         description: >-
-          Number or percentage of injector pods that may be unavailable at once. null derives the number from `replicas`
-          (less than half); with 1 or 2 replicas the result is 0, which blocks node drains.
+          Number or percentage of injector pods that may be unavailable at once. null allows fewer than half of
+          `replicas`; with 1 or 2 replicas the result is 0, which blocks node drains.
         examples: [1, "50%"]
       minAvailable:
         $ref: "#/$defs/intOrPercent"
@@ -79,8 +80,8 @@ properties:
         type: boolean
         default: false
         description: >-
-          Installs the gateway CRDs that clusters do not ship, even if `manageExternalCRDs` is disabled. Has no effect
-          if `manageExternalCRDs` is enabled.
+          Installs the non-standard Gateway API CRDs, such as TCPRoute, even if `manageExternalCRDs` is disabled. Has no
+          effect if `manageExternalCRDs` is enabled.
       managedGatewayClass:
         description: >-
           The GatewayClass that the chart creates, which configures the pods and Service of each API gateway of that
@@ -151,7 +152,9 @@ properties:
               limits:
                 memory: 100Mi
                 cpu: 100m
-            description: CPU and memory for API gateway pods. Stored in a ConfigMap that the GatewayClass Job reads.
+            description: >-
+              CPU and memory for API gateway pods. The Job that creates the GatewayClass reads these values from a
+              ConfigMap.
           scaling:
             since: "2.0"
             description: Scaling of API gateways.
@@ -206,8 +209,8 @@ properties:
             description: >-
               Offset added to listener ports below 1024 to get the container port, so that Envoy needs no privileges to
               bind it (`-map-privileged-container-ports`). For example, 8000 maps port 443 to 8443. 0 leaves ports
-              unchanged, except that `pods.restricted` then sets the offset to 8000. The Service keeps the listener's
-              port.
+              unchanged, unless `pods.restricted` is enabled, in which case 0 means 8000. The Service keeps the
+              listener's port.
           resourceJob:
             description: >-
               The hook Job that creates the GatewayClass and its GatewayClassConfig on each install and upgrade.
@@ -239,7 +242,7 @@ properties:
         type: boolean
         default: false
         description: >-
-          Registers all named ports of a pod as ports of one service; for mesh workloads, this requires Consul
+          Registers all named ports of a pod as one multiport service. For mesh workloads, this requires Consul
           Enterprise. If false, new pods with several named ports are rejected unless the annotation
           `consul.hashicorp.com/connect-service-port` selects one.
       conversionStrategy:
@@ -260,8 +263,8 @@ properties:
         type: boolean
         default: false
         description: >-
-          Installs the CNI plugin on every node (a DaemonSet), so that injected pods need no init container with
-          NET_ADMIN. Requires `connectInject.enabled`. Required for transparent proxy on OpenShift.
+          Installs the CNI plugin on every node (a DaemonSet), so that injected pods do not need the NET_ADMIN
+          capability. Requires `connectInject.enabled`. Required for transparent proxy on OpenShift.
       tolerations:
         since: "2.1"
         $ref: "#/$defs/tolerations"
@@ -334,7 +337,7 @@ properties:
             default: 5000
             description: >-
               Number of system-priority pods that the ResourceQuota allows in the CNI plugin's namespace. Keep it above
-              the node count, or some nodes will not get the plugin.
+              the node count, or the plugin will not run on every node.
       securityContext:
         $ref: '#/$defs/podSecurityContext'
         x-subject: the CNI installer
@@ -353,7 +356,7 @@ properties:
         description: >-
           Metadata for the injector's Consul nodes (`-node-meta`), which queries and sameness rules can filter on.
   metrics:
-    description: Default Prometheus metrics options for sidecars. Pod annotations override them.
+    description: Default options for the sidecars' Prometheus metrics. Pod annotations override them.
     properties:
       defaultEnabled:
         $ref: '#/$defs/switch'
@@ -399,8 +402,8 @@ properties:
     $ref: '#/$defs/name'
     default: ''
     description: >-
-      PriorityClass of the injector pods (`priorityClassName`); empty for none. A high priority keeps the webhook
-      available when nodes run low on resources.
+      PriorityClass name for the injector pods (`priorityClassName`); empty uses the cluster's default priority. A high
+      priority keeps the webhook available when nodes run low on resources.
     examples: [system-cluster-critical]
   extraLabels:
     $ref: '#/$defs/labels'
@@ -519,9 +522,9 @@ properties:
       - 'null'
     default: serviceaccount.name!=default
     description: >-
-      Binding rule selector that determines which ServiceAccounts get an ACL token for the service of the same name, as
-      a Consul filter expression on `serviceaccount.name` and `serviceaccount.namespace`. The default excludes the
-      shared `default` ServiceAccount. Used only with `global.acls.manageSystemACLs`.
+      Binding rule selector, as a Consul filter expression on `serviceaccount.name` and `serviceaccount.namespace`. Each
+      matching ServiceAccount gets an ACL token for the service of the same name. The default excludes the shared
+      `default` ServiceAccount. Used only with `global.acls.manageSystemACLs`.
     examples: ['serviceaccount.name!=default', 'serviceaccount.namespace==shop']
   overrideAuthMethodName:
     type:
@@ -572,11 +575,11 @@ properties:
         type: [integer, string, "null"]
         minimum: 0
         pattern: '^([0-9]+)?$'
-        patternErrorMessage: a number of threads (an integer)
+        patternErrorMessage: an integer number of threads
         default: 2
         description: >-
-          Number of Envoy worker threads (`-default-envoy-proxy-concurrency`); 0 means one per node core. The annotation
-          `consul.hashicorp.com/consul-envoy-proxy-concurrency` overrides it per pod.
+          Number of Envoy worker threads (`-default-envoy-proxy-concurrency`); 0 starts one thread per CPU core on the
+          node. The annotation `consul.hashicorp.com/consul-envoy-proxy-concurrency` overrides it per pod.
       resources:
         $ref: '#/$defs/resourcesMap'
         x-subject: each sidecar

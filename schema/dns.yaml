@@ -25,8 +25,8 @@ properties:
     patternErrorMessage: an IP address such as 10.96.0.53, or None
     default: null
     description: >-
-      Static cluster IP of the DNS Service, for use in a stub domain of the cluster DNS; null lets Kubernetes choose.
-      `None` makes the Service headless, so its name resolves to the pod IPs. The field is immutable.
+      Static cluster IP of the DNS Service, so that the cluster DNS can forward to it as a stub domain; null lets
+      Kubernetes choose. `None` makes the Service headless, so its name resolves to the pod IPs. The field is immutable.
     examples: [10.96.0.53]
   annotations:
     $ref: "#/$defs/annotations"
@@ -73,5 +73,5 @@ properties:
               ACLs are enabled, the proxy logs in to get its own token.
             examples: [consul-dns-token]
           secretKey:
-            description: Key of the DNS proxy's token in the Secret, or field in Vault.
+            description: Key of the DNS proxy's token in the Secret (or its field in Vault).
             examples: [token]

@@ -1,5 +1,6 @@
 description: >-
-  Consul servers outside this release, on virtual machines or in another cluster. To use them, disable `server.enabled`.
+  Consul servers outside this release, on virtual machines or in another cluster. To use them, set `server.enabled` to
+  false.
 type: object
 properties:
   enabled:
@@ -51,7 +52,7 @@ properties:
     default: null
     description: >-
       Address of this cluster's Kubernetes API server, as reachable from the Consul servers (the auth method's `host`).
-      Required with ACLs, because the servers call the API server to validate ServiceAccount tokens.
+      Required if ACLs are enabled, because the servers call the API server to validate ServiceAccount tokens.
     examples: ["https://kubernetes.example.com:6443"]
   skipServerWatch:
     type: boolean

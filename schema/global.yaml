@@ -18,8 +18,8 @@ properties:
     $ref: "#/$defs/logLevel"
     default: info
     description: >-
-      Default log level for all components (`-log-level`), from trace to error. Use debug and trace only for
-      troubleshooting; they are very verbose on busy clusters.
+      Default log level for all components (`-log-level`): trace, debug, info, warn or error. Use debug and trace only
+      for troubleshooting; they are very verbose on busy clusters.
     examples: [info, debug]
   logJSON:
     type: boolean
@@ -31,8 +31,8 @@ properties:
     $ref: "#/$defs/name"
     default: null
     description: >-
-      Name prefix for all objects; null derives the prefix from the release name. Changing the prefix later renames, and
-      therefore recreates, every object.
+      Name prefix for all objects; null derives the prefix from the release name. Changing the prefix later will
+      recreate every object under a new name.
     examples: [consul]
   domain:
     type: string
@@ -40,7 +40,7 @@ properties:
     patternErrorMessage: a DNS domain such as consul or consul.example.com
     default: consul
     description: >-
-      DNS domain that Consul serves (the agent's `domain`), which is also part of the server certificates. Services
+      DNS domain that Consul serves (the agent's `domain`). The domain also appears in the server certificates. Services
       resolve as `<service>.service.<domain>`.
   peering:
     description: Cluster peering, which connects the service meshes of independent Consul clusters.
@@ -168,8 +168,8 @@ properties:
             $ref: "#/$defs/vaultRole"
             default: ""
             description: >-
-              Vault role for a Job that the official chart runs for `ai.enabled`. It has no effect, because chartgen
-              does not build that Job.
+              Vault role for a Job that the official chart runs if `ai.enabled` is true. Has no effect, because chartgen
+              does not generate that Job.
           consulCARole:
             $ref: "#/$defs/vaultRole"
             default: ""
@@ -226,15 +226,15 @@ properties:
                 x-templated: true
                 default: "{}\n"
                 description: >-
-                  Additional server configuration in JSON that is loaded with the CA configuration, for options such as
-                  `leaf_cert_ttl`.
+                  Additional server configuration as a JSON string, loaded together with the CA configuration. Use it
+                  for options such as `leaf_cert_ttl`.
                 examples:
                   - '{"connect": [{"ca_config": [{"leaf_cert_ttl": "36h"}]}]}'
           connectInject:
             description: Vault paths for the injector's webhook certificate.
             properties:
               caCert:
-                description: The CA of the webhook certificate.
+                description: The CA that signs the injector's webhook certificate.
                 properties:
                   secretName:
                     $ref: "#/$defs/secretName"
@@ -244,7 +244,7 @@ properties:
                       webhook. Requires `tlsCert` and `connectInjectRole`.
                     examples: [pki/cert/ca]
               tlsCert:
-                description: The webhook certificate.
+                description: The injector's webhook certificate.
                 properties:
                   secretName:
                     $ref: "#/$defs/secretName"
@@ -279,7 +279,7 @@ properties:
       logLevel:
         $ref: "#/$defs/logLevel"
         default: ""
-        description: Log level of the Job that generates the key; empty uses `global.logLevel`.
+        description: Log level of the Job that generates the gossip key; empty uses `global.logLevel`.
   recursors:
     type: [array, "null"]
     items: {$ref: "#/$defs/joinAddress"}
@@ -288,7 +288,7 @@ properties:
     examples:
       - [1.1.1.1, 8.8.8.8]
   tls:
-    description: TLS for the servers' HTTP, gRPC and RPC ports, and its certificates.
+    description: TLS and certificates for the servers' HTTP, gRPC and RPC ports.
     properties:
       enabled:
         type: boolean
@@ -305,7 +305,7 @@ properties:
         default: false
         description: >-
           Makes client agents request their certificates from the servers (`auto_encrypt`) instead of mounting the CA
-          key in their pods. Required for client agents with Vault.
+          key in their pods. Required if Vault and client agents are enabled.
       serverAdditionalDNSSANs:
         type: [array, "null"]
         items: {$ref: "#/$defs/dnsName"}
@@ -344,8 +344,8 @@ properties:
         properties:
           secretName:
             description: >-
-              Secret (or Vault path) with the CA certificate. Also set `caKey` or `server.serverCert`; otherwise the
-              server certificate is signed by a different CA.
+              Secret (or Vault path) with the CA certificate. Also set `caKey` or `server.serverCert`; otherwise a
+              different CA will sign the server certificate.
             examples: [consul-ca-cert]
           secretKey:
             description: Key of the CA certificate in the Secret; null means `tls.crt`.
@@ -357,17 +357,17 @@ properties:
         properties:
           secretName:
             description: >-
-              Secret with the CA's private key, which the TLS init Job uses to sign the server certificate. Client
-              agents do not need the key with auto-encrypt.
+              Secret with the CA's private key, which the TLS init Job uses to sign the server certificate. With
+              auto-encrypt, client agents do not need the CA key.
             examples: [consul-ca-key]
           secretKey:
-            description: Key of the private key in the Secret; null means `tls.key`.
+            description: Secret key that holds the CA's private key; null means `tls.key`.
             examples: [tls.key]
       annotations:
         $ref: "#/$defs/annotations"
         x-templated: true
         default: null
-        description: Annotations for the pods of the TLS Jobs, for example to disable another mesh's sidecar injection.
+        description: Annotations for the TLS Job pods, for example to disable another mesh's sidecar injection.
   enableConsulNamespaces:
     type: boolean
     default: false
@@ -398,7 +398,7 @@ properties:
             patternErrorMessage: letters, digits, "_" and "-" (part of an auth method name)
             description: >-
               Prefix of the auth methods `NAME-k8s-component-auth-method` and `NAME-k8s-auth-method`; empty uses the
-              prefix of the chart's objects. Clusters that share servers and an admin partition each need a different
+              chart's object name prefix. Clusters that share servers and an admin partition each need a different
               prefix.
             examples: [east]
           create:
@@ -418,7 +418,7 @@ properties:
               token there; a Vault path must already exist. Requires `secretKey`.
             examples: [consul-bootstrap-token]
           secretKey:
-            description: Key of the bootstrap token in the Secret, or field in Vault.
+            description: Key of the bootstrap token in the Secret (or its field in Vault).
             examples: [token]
       createReplicationToken:
         type: boolean
@@ -437,7 +437,7 @@ properties:
               Secret. Requires `secretKey`.
             examples: [consul-federation]
           secretKey:
-            description: Key of the replication token in the Secret, or field in Vault.
+            description: Key of the replication token in the Secret (or its field in Vault).
             examples: [replicationToken]
       resources:
         $ref: "#/$defs/resourcesMap"
@@ -457,7 +457,7 @@ properties:
               `secretKey`.
             examples: [consul-partitions-acl-token]
           secretKey:
-            description: Key of the partition token in the Secret, or field in Vault.
+            description: Key of the partition token in the Secret (or its field in Vault).
             examples: [token]
       tolerations:
         $ref: "#/$defs/tolerations"
@@ -474,8 +474,8 @@ properties:
         x-templated: true
         default: null
         description: >-
-          Annotations for the pods of the ACL Jobs, as a map or a YAML string, for example to disable another mesh's
-          sidecar injection.
+          Annotations for the ACL Job pods, as a map or a YAML string, for example to disable another mesh's sidecar
+          injection.
   argocd:
     description: Argo CD integration.
     properties:
@@ -498,7 +498,7 @@ properties:
       secretKey:
         $ref: "#/$defs/secretKey"
         default: null
-        description: Key of the license in the Secret, or field in Vault.
+        description: Key of the license in the Secret (or its field in Vault).
         examples: [key]
       enableLicenseAutoload:
         type: boolean
@@ -560,9 +560,8 @@ properties:
         type: boolean
         default: false
         description: >-
-          Enables Prometheus metrics for gateways. Sidecars and the UI inherit this value if
-          `connectInject.metrics.defaultEnabled` and `ui.metrics.enabled`, respectively, are "-". Servers and client
-          agents also require `enableAgentMetrics`.
+          Enables Prometheus metrics for gateways. `connectInject.metrics.defaultEnabled` and `ui.metrics.enabled`
+          inherit this value if they are "-". Servers and client agents also require `enableAgentMetrics`.
       enableAgentMetrics:
         type: boolean
         default: false
@@ -639,7 +638,7 @@ properties:
           interval:
             type: [string, "null"]
             pattern: '^([0-9]+d)?([0-9]+h)?([0-9]+m)?([0-9]+s)?([0-9]+ms)?$'
-            patternErrorMessage: integers with units, such as 30s or 1m30s
+            patternErrorMessage: a Prometheus duration, such as 30s or 1m30s
             default: null
             description: >-
               Scrape interval for each pod; null uses the Prometheus default. `agentMetricsRetentionTime` must be at
@@ -653,8 +652,8 @@ properties:
                 $ref: "#/$defs/name"
                 default: null
                 description: >-
-                  Kubernetes Secret with the token, in the release namespace. The token needs the policy `agent_prefix
-                  "" { policy = "read" }`.
+                  Kubernetes Secret in the release namespace that holds the Prometheus ACL token. The token needs the
+                  policy `agent_prefix "" { policy = "read" }`.
                 examples: [consul-metrics-token]
               secretKey:
                 $ref: "#/$defs/secretKey"
@@ -669,12 +668,12 @@ properties:
               secretName:
                 $ref: "#/$defs/name"
                 default: null
-                description: Kubernetes Secret with the certificate, in the release namespace.
+                description: Kubernetes Secret in the release namespace that holds the CA certificate for Prometheus.
                 examples: [consul-ca]
               secretKey:
                 $ref: "#/$defs/secretKey"
                 default: tls.crt
-                description: Key of the CA certificate for Prometheus in the Secret.
+                description: Secret key that holds the CA certificate for Prometheus.
                 examples: [tls.crt]
       datadog:
         description: Datadog integration for server metrics.
@@ -763,8 +762,8 @@ properties:
     $ref: "#/$defs/imageReference"
     default: hashicorp/consul-dataplane:{dataplane}
     description: >-
-      Image of consul-dataplane, which runs Envoy in every sidecar, gateway and the DNS proxy. Sidecars pick up a change
-      when their pods restart.
+      The consul-dataplane image for sidecars, gateways and the DNS proxy. Sidecars use a new image only after their
+      pods are recreated.
   imageApplyManifests:
     since: "2.1"
     $ref: "#/$defs/optionalImage"
@@ -777,8 +776,8 @@ properties:
     type: boolean
     default: false
     description: >-
-      Runs one Job that saves the manifests of the cluster's gateways and routes to a volume, and another that reapplies
-      the manifests after an upgrade. Use it to migrate between Gateway API groups.
+      Runs two Jobs that save the cluster's gateway and route manifests to a volume and reapply them after an upgrade.
+      Use it to migrate between Gateway API groups.
   generateManifestsStorageClassName:
     $ref: "#/$defs/name"
     default: ""
@@ -788,7 +787,7 @@ properties:
     $ref: "#/$defs/quantity"
     default: 1Gi
     examples: [1Gi]
-    description: Size of the volume for the saved gateway and route manifests, which need very little space.
+    description: Size of the volume for the saved gateway and route manifests. A small volume is enough.
   crds:
     description: API gateway CRDs on clusters other than OpenShift.
     properties:
@@ -796,8 +795,8 @@ properties:
         type: [string, "null"]
         default: null
         description: >-
-          CRDs that already exist in the cluster with another owner, one per line, as `kubectl get crd --output name`
-          prints them. The chart then installs only the missing Kubernetes Gateway API CRDs.
+          CRDs that another tool has already installed in the cluster, one per line, in the format of `kubectl get crd
+          --output name`. The chart then installs only the missing Kubernetes Gateway API CRDs.
         examples: ["gateways.gateway.networking.k8s.io\nhttproutes.gateway.networking.k8s.io\n"]
       enableTcpRoute:
         type: boolean
@@ -867,8 +866,8 @@ properties:
         type: boolean
         default: false
         description: >-
-          Keeps both sets of gateway CRDs. Enable it only for the Helm upgrade that accompanies the move from OpenShift
-          4.18 to 4.19, which ships its own Gateway API CRDs.
+          Keeps the gateway CRDs of both API groups. Enable it only for the Helm upgrade that accompanies the move from
+          OpenShift 4.18 to 4.19, which ships its own Gateway API CRDs.
       isOcpGreaterthan4_18:
         type: boolean
         default: false

@@ -54,8 +54,8 @@ properties:
             $ref: "#/$defs/serviceType"
             default: ClusterIP
             description: >-
-              Service type for each gateway. With NodePort, the first port requires a `nodePort`, which the gateway
-              registers in Consul.
+              Service type for each gateway. If the type is NodePort, the first port requires a `nodePort`, which the
+              gateway registers in Consul.
           ports:
             type: array
             default: [{port: 8080, nodePort: null}, {port: 8443, nodePort: null}]
@@ -104,17 +104,17 @@ properties:
         $ref: "#/$defs/affinity"
         x-templated: true
         default: null
-        description: Affinity rules for the pods of each ingress gateway, as a map or a YAML string.
+        description: Affinity rules for each ingress gateway's pods, as a map or a YAML string.
       tolerations:
         $ref: "#/$defs/tolerations"
         x-templated: true
         default: null
-        description: Tolerations for the pods of each ingress gateway, as a list or a YAML string.
+        description: Tolerations for each ingress gateway's pods, as a list or a YAML string.
       topologySpreadConstraints:
         $ref: "#/$defs/topologySpreadConstraints"
         x-templated: true
         default: ""
-        description: Topology spread constraints for the pods of each ingress gateway, as a list or a YAML string.
+        description: Topology spread constraints for each ingress gateway's pods, as a list or a YAML string.
       nodeSelector:
         $ref: "#/$defs/nodeSelector"
         x-templated: true
@@ -123,7 +123,7 @@ properties:
       priorityClassName:
         $ref: "#/$defs/name"
         default: ""
-        description: PriorityClass of the pods of each ingress gateway (`priorityClassName`); empty for none.
+        description: PriorityClass name for each ingress gateway's pods; empty uses the cluster's default priority.
       terminationGracePeriodSeconds:
         type: [integer, "null"]
         minimum: 0
@@ -134,7 +134,7 @@ properties:
         $ref: "#/$defs/annotations"
         x-templated: true
         default: null
-        description: Annotations for the pods of each ingress gateway, as a map or a YAML string.
+        description: Annotations for each ingress gateway's pods, as a map or a YAML string.
       consulNamespace:
         $ref: "#/$defs/consulNamespace"
         default: default
@@ -149,7 +149,7 @@ properties:
       from `defaults`. Setting this list replaces the default gateway.
     items:
       type: object
-      description: One gateway.
+      description: A gateway. Values that it omits are inherited from `defaults`.
       required: [name]
       properties:
         name:
@@ -189,8 +189,8 @@ properties:
             type:
               $ref: "#/$defs/serviceType"
               description: >-
-                Service type for this gateway. With NodePort, the first port requires a `nodePort`, which the gateway
-                registers in Consul. Overrides `defaults`.
+                Service type for this gateway. If the type is NodePort, the first port requires a `nodePort`, which the
+                gateway registers in Consul. Overrides `defaults`.
             ports:
               type: [array, "null"]
               description: >-
@@ -233,16 +233,16 @@ properties:
         affinity:
           $ref: "#/$defs/affinity"
           x-templated: true
-          description: Affinity rules for the pods of this gateway, as a map or a YAML string. Overrides `defaults`.
+          description: Affinity rules for this gateway's pods, as a map or a YAML string. Overrides `defaults`.
         tolerations:
           $ref: "#/$defs/tolerations"
           x-templated: true
-          description: Tolerations for the pods of this gateway, as a list or a YAML string. Overrides `defaults`.
+          description: Tolerations for this gateway's pods, as a list or a YAML string. Overrides `defaults`.
         topologySpreadConstraints:
           $ref: "#/$defs/topologySpreadConstraints"
           x-templated: true
           description: >-
-            Topology spread constraints for the pods of this gateway, as a list or a YAML string. Overrides `defaults`.
+            Topology spread constraints for this gateway's pods, as a list or a YAML string. Overrides `defaults`.
         nodeSelector:
           $ref: "#/$defs/nodeSelector"
           x-templated: true
@@ -250,7 +250,7 @@ properties:
         priorityClassName:
           $ref: "#/$defs/name"
           description: >-
-            PriorityClass of the pods of this gateway (`priorityClassName`); empty for none. Overrides `defaults`.
+            PriorityClass name for this gateway's pods. Overrides `defaults.priorityClassName`.
         terminationGracePeriodSeconds:
           type: [integer, "null"]
           minimum: 0
@@ -261,8 +261,7 @@ properties:
           $ref: "#/$defs/annotations"
           x-templated: true
           description: >-
-            Annotations for the pods of this gateway, as a map or a YAML string. Merged with the annotations in
-            `defaults`.
+            Annotations for this gateway's pods, as a map or a YAML string. Merged with the annotations in `defaults`.
         consulNamespace:
           $ref: "#/$defs/consulNamespace"
           description: >-

@@ -7,8 +7,8 @@ properties:
     type: boolean
     default: false
     description: >-
-      Deploys the mesh gateways. Requires `connectInject.enabled`, and is required by `global.federation` and
-      `global.peering`. To route services through the gateways, use a ProxyDefaults, ServiceDefaults or Mesh resource.
+      Deploys the mesh gateways. Requires `connectInject.enabled`. Required by `global.federation` and `global.peering`.
+      To route services through the gateways, use a ProxyDefaults, ServiceDefaults or Mesh resource.
   logLevel:
     $ref: "#/$defs/logLevel"
     default: ""
@@ -119,8 +119,8 @@ properties:
     pattern: '^([A-Za-z0-9]([A-Za-z0-9_.-]*[A-Za-z0-9])?)?$'
     patternErrorMessage: letters, digits and "-" (a Consul name)
     description: >-
-      Consul service name of the gateways. Must be `mesh-gateway` with `global.acls.manageSystemACLs`, because the ACL
-      token is only valid for that name.
+      Consul service name of the gateways. Must be `mesh-gateway` if `global.acls.manageSystemACLs` is enabled, because
+      the ACL token is only valid for that name.
   containerPort:
     $ref: "#/$defs/optionalPort"
     default: 8443
@@ -131,8 +131,8 @@ properties:
     $ref: "#/$defs/optionalPort"
     default: null
     description: >-
-      Host port for the gateway (`hostPort`), which limits each node to one gateway pod; null for none. Use it if
-      `wanAddress.source` is NodeIP or NodeName.
+      Host port for the gateway (`hostPort`), which limits each node to one gateway pod; null opens no host port. Set it
+      if `wanAddress.source` is NodeIP or NodeName.
   serviceAccount:
     description: The gateways' ServiceAccount.
     properties:
@@ -182,7 +182,8 @@ properties:
   priorityClassName:
     $ref: "#/$defs/name"
     default: ""
-    description: PriorityClass of the mesh gateway pods (`priorityClassName`); empty for none.
+    description: >-
+      PriorityClass name for the mesh gateway pods (`priorityClassName`); empty uses the cluster's default priority.
   annotations:
     $ref: "#/$defs/annotations"
     x-templated: true

@@ -6,8 +6,8 @@ properties:
   restricted:
     type: boolean
     description: >-
-      Applies the security context required by the `restricted` Pod Security Standard to all containers without a
-      security context, and reports pods that cannot comply.
+      Gives every container that has no security context one that meets the `restricted` Pod Security Standard, and
+      reports pods that cannot comply.
     examples: [true]
   defaults:
     $ref: "#/$defs/pod"
@@ -89,13 +89,13 @@ properties:
     description: Pod options for the Job that deletes the GatewayClasses.
   generateManifests:
     $ref: "#/$defs/pod"
-    description: Pod options for the Jobs that save and restore gateways around an upgrade.
+    description: Pod options for the Jobs that save gateway manifests and reapply them after an upgrade.
   syncCatalogCleanup:
     $ref: "#/$defs/pod"
     description: Pod options for the Jobs that remove synced services.
   uninstall:
     $ref: "#/$defs/pod"
-    description: Pod options for the Job that prepares an uninstall.
+    description: Pod options for the cleanup Job that runs before the release is uninstalled.
   tests:
     $ref: "#/$defs/pod"
     description: Pod options for `helm test`.

@@ -41,8 +41,8 @@ properties:
         $ref: "#/$defs/secretName"
         default: null
         description: >-
-          Secret of type `kubernetes.io/tls` with the server certificate and key, or the Vault path that issues them. No
-          certificates are then generated, so `global.tls.caCert` is required. The certificate must cover
+          Secret of type `kubernetes.io/tls` with the server certificate and key, or the Vault path that issues them. If
+          set, the chart generates no certificates, so `global.tls.caCert` is required. The certificate must cover
           `server.<datacenter>.<domain>`, the server Service's names, and their subdomains.
         examples: [consul-server-cert, pki_int/issue/consul-server]
   exposeGossipAndRPCPorts:
@@ -50,9 +50,9 @@ properties:
     default: false
     description: >-
       Exposes the servers' gossip, RPC and gRPC ports on their nodes (`hostPort` 8300 to 8302 and 8502) and advertises
-      the node IP, so that agents outside the cluster can join. With `connectInject` or `syncCatalog`, which then
-      connect to the node IP, the HTTP API port is also exposed (8501, or 8500 without TLS). Only one server fits on
-      each node.
+      the node IP, so that agents outside the cluster can join. If `connectInject` or `syncCatalog` is enabled, also
+      exposes the HTTP API port (8501, or 8500 without TLS), because these components then connect to the node IP. Each
+      node can run only one server.
   ports:
     description: Configurable server ports.
     properties:
@@ -138,17 +138,17 @@ properties:
       server:
         $ref: "#/$defs/containerSecurityContext"
         default: null
-        description: Security context of the server container; null uses a restricted default.
+        description: Security context of the server container; null uses the chart's restrictive default.
       aclInit:
         $ref: "#/$defs/containerSecurityContext"
         default: null
-        description: Security context of the containers of the ACL Jobs; null uses a restricted default.
+        description: Security context for the ACL Jobs' containers; null uses the chart's restrictive default.
       tlsInit:
         $ref: "#/$defs/containerSecurityContext"
         default: null
         description: >-
-          Security context of the containers in the Jobs that create and delete certificates; null uses a restricted
-          default.
+          Security context of the containers in the Jobs that create and delete certificates; null uses the chart's
+          restrictive default.
   updatePartition:
     type: integer
     minimum: 0
@@ -213,8 +213,8 @@ properties:
                 component: server
             topologyKey: kubernetes.io/hostname
     description: >-
-      Affinity rules for the server pods. The default allows one server per node, so some servers stay Pending if there
-      are fewer nodes than replicas; null removes the rule.
+      Affinity rules for the server pods. The default allows one server per node, so some servers will stay Pending if
+      there are fewer nodes than replicas; null removes the rule.
   tolerations:
     $ref: "#/$defs/tolerations"
     x-templated: true
@@ -237,7 +237,7 @@ properties:
   priorityClassName:
     $ref: "#/$defs/name"
     default: ""
-    description: PriorityClass of the server pods; empty uses the cluster's default priority.
+    description: PriorityClass name for the server pods; empty uses the cluster's default priority.
     examples: [system-cluster-critical]
   extraLabels:
     $ref: "#/$defs/labels"
@@ -332,7 +332,8 @@ properties:
         $ref: "#/$defs/duration"
         default: 1h
         description: >-
-          Time between snapshots (`-interval`), with a unit. Changes made since the last snapshot cannot be restored.
+          Time between snapshots (`-interval`), as a duration such as `1h`. Changes made since the last snapshot cannot
+          be restored.
         examples: [1h, 30m]
       configSecret:
         $ref: "#/$defs/secretRef"
@@ -345,7 +346,7 @@ properties:
               snapshots are saved to the local disk.
             examples: [consul-snapshot-agent]
           secretKey:
-            description: Key of the snapshot agent's configuration in the Secret, or field in Vault.
+            description: Key of the snapshot agent's configuration in the Secret (or its field in Vault).
             examples: [config]
       resources:
         $ref: "#/$defs/resourcesMap"
@@ -395,35 +396,35 @@ properties:
           properties:
             name:
               type: string
-              description: Name of the sink.
+              description: Name of the audit log sink.
             type:
               enum: [file]
               description: Type of the sink; Consul supports only `file`.
             format:
               enum: [json]
-              description: Format of the entries; Consul supports only `json`.
+              description: Format of the audit log entries; Consul supports only `json`.
             delivery_guarantee:
               enum: [best-effort]
               description: Delivery guarantee for audit entries.
             path:
               $ref: "#/$defs/absolutePath"
-              description: File that entries are written to.
+              description: Path of the audit log file.
             mode:
               type: [string, integer]
               pattern: '^[0-7]{3,4}$'
               patternErrorMessage: permissions in octal, such as "0600"
-              description: Permissions of the file, in octal.
+              description: Permissions of the audit log file, in octal.
             rotate_bytes:
               type: integer
               minimum: 0
-              description: Size in bytes at which the file is rotated.
+              description: Size in bytes at which the audit log is rotated.
             rotate_duration:
               $ref: "#/$defs/duration"
-              description: Time after which the file is rotated.
+              description: Time after which the audit log is rotated.
             rotate_max_files:
               type: integer
               minimum: 0
-              description: Number of rotated files to keep; 0 keeps all files.
+              description: Number of rotated audit log files to keep; 0 keeps all files.
         examples:
           - - name: audit
               type: file

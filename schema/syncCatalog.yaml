@@ -27,7 +27,8 @@ properties:
   priorityClassName:
     $ref: "#/$defs/name"
     default: ""
-    description: PriorityClass of the catalog sync pod (`priorityClassName`); empty for none.
+    description: >-
+      PriorityClass name for the catalog sync pod (`priorityClassName`); empty uses the cluster's default priority.
   toConsul:
     type: boolean
     default: true
@@ -221,7 +222,8 @@ properties:
   consulWriteInterval:
     $ref: "#/$defs/duration"
     default: null
-    description: Interval between writes to Consul (`-consul-write-interval`), with a unit; null means 30 seconds.
+    description: >-
+      Interval between writes to Consul (`-consul-write-interval`), as a duration such as `1m`; null means 30 seconds.
   extraLabels:
     $ref: "#/$defs/labels"
     default: null

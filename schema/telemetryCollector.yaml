@@ -8,7 +8,7 @@ properties:
     default: false
     description: >-
       Deploys the telemetry collector and configures injected proxies to send telemetry to it. Requires
-      `connectInject.enabled`, and is required by `global.metrics.datadog.otlp`.
+      `connectInject.enabled`. Required by `global.metrics.datadog.otlp`.
   logLevel:
     $ref: "#/$defs/logLevel"
     default: ""
@@ -75,7 +75,8 @@ properties:
   priorityClassName:
     $ref: "#/$defs/name"
     default: ""
-    description: PriorityClass of the collector's pods (`priorityClassName`); empty for none.
+    description: >-
+      PriorityClass name for the collector's pods (`priorityClassName`); empty uses the cluster's default priority.
   extraEnvironmentVars:
     $ref: "#/$defs/env"
     default: {}

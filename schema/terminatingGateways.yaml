@@ -71,7 +71,7 @@ properties:
             "tokenExpirationSeconds": null,
             "drainSeconds": null
           }
-        description: Credentials that the gateways add to requests.
+        description: Credential injection for requests to external services. chartgen does not support this feature.
       serviceAccount:
         description: The ServiceAccount of each gateway.
         properties:
@@ -89,17 +89,17 @@ properties:
         $ref: "#/$defs/affinity"
         x-templated: true
         default: null
-        description: Affinity rules for the pods of each terminating gateway, as a map or a YAML string.
+        description: Affinity rules for each terminating gateway's pods, as a map or a YAML string.
       tolerations:
         $ref: "#/$defs/tolerations"
         x-templated: true
         default: null
-        description: Tolerations for the pods of each terminating gateway, as a list or a YAML string.
+        description: Tolerations for each terminating gateway's pods, as a list or a YAML string.
       topologySpreadConstraints:
         $ref: "#/$defs/topologySpreadConstraints"
         x-templated: true
         default: ""
-        description: Topology spread constraints for the pods of each terminating gateway, as a list or a YAML string.
+        description: Topology spread constraints for each terminating gateway's pods, as a list or a YAML string.
       nodeSelector:
         $ref: "#/$defs/nodeSelector"
         x-templated: true
@@ -108,12 +108,12 @@ properties:
       priorityClassName:
         $ref: "#/$defs/name"
         default: ""
-        description: PriorityClass of the pods of each terminating gateway (`priorityClassName`); empty for none.
+        description: PriorityClass name for each terminating gateway's pods; empty uses the cluster's default priority.
       annotations:
         $ref: "#/$defs/annotations"
         x-templated: true
         default: null
-        description: Annotations for the pods of each terminating gateway, as a map or a YAML string.
+        description: Annotations for each terminating gateway's pods, as a map or a YAML string.
       consulNamespace:
         $ref: "#/$defs/consulNamespace"
         default: default
@@ -128,7 +128,7 @@ properties:
       values from `defaults`. Setting this list replaces the default gateway.
     items:
       type: object
-      description: One gateway.
+      description: A gateway. Values that it omits are inherited from `defaults`.
       required: [name]
       properties:
         name:
@@ -186,16 +186,16 @@ properties:
         affinity:
           $ref: "#/$defs/affinity"
           x-templated: true
-          description: Affinity rules for the pods of this gateway, as a map or a YAML string. Overrides `defaults`.
+          description: Affinity rules for this gateway's pods, as a map or a YAML string. Overrides `defaults`.
         tolerations:
           $ref: "#/$defs/tolerations"
           x-templated: true
-          description: Tolerations for the pods of this gateway, as a list or a YAML string. Overrides `defaults`.
+          description: Tolerations for this gateway's pods, as a list or a YAML string. Overrides `defaults`.
         topologySpreadConstraints:
           $ref: "#/$defs/topologySpreadConstraints"
           x-templated: true
           description: >-
-            Topology spread constraints for the pods of this gateway, as a list or a YAML string. Overrides `defaults`.
+            Topology spread constraints for this gateway's pods, as a list or a YAML string. Overrides `defaults`.
         nodeSelector:
           $ref: "#/$defs/nodeSelector"
           x-templated: true
@@ -203,13 +203,12 @@ properties:
         priorityClassName:
           $ref: "#/$defs/name"
           description: >-
-            PriorityClass of the pods of this gateway (`priorityClassName`); empty for none. Overrides `defaults`.
+            PriorityClass name for this gateway's pods. Overrides `defaults.priorityClassName`.
         annotations:
           $ref: "#/$defs/annotations"
           x-templated: true
           description: >-
-            Annotations for the pods of this gateway, as a map or a YAML string. Merged with the annotations in
-            `defaults`.
+            Annotations for this gateway's pods, as a map or a YAML string. Merged with the annotations in `defaults`.
         consulNamespace:
           $ref: "#/$defs/consulNamespace"
           description: >-

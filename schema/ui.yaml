@@ -1,4 +1,4 @@
-description: The Consul web UI, which the servers host, and how it is exposed.
+description: The Consul web UI, which runs on the servers, and its Service and Ingress.
 type: object
 properties:
   enabled:
@@ -27,11 +27,12 @@ properties:
             $ref: "#/$defs/port"
             default: 80
             description: >-
-              HTTP port of the UI Service; omitted if TLS and `httpsOnly` are enabled. The Ingress expects 80.
+              HTTP port of the UI Service; omitted if TLS and `httpsOnly` are enabled. The UI's Ingress requires port
+              80.
           https:
             $ref: "#/$defs/port"
             default: 443
-            description: HTTPS port of the UI Service, if TLS is enabled. The Ingress expects 443.
+            description: HTTPS port of the UI Service, if TLS is enabled. The UI's Ingress requires port 443.
       nodePort:
         description: Static node ports for a NodePort Service; null lets Kubernetes choose.
         properties:

@@ -1,4 +1,4 @@
-"""Generate all committed files that are derived from others, or check them: `python -m tools [--check]`."""
+"""Regenerate all generated files, or check that they are up to date: `python -m tools [--check]`."""
 
 import subprocess
 import sys

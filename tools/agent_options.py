@@ -65,7 +65,7 @@ def _parse_version(version: str) -> tuple[int, ...]:
 
 
 def _build_type_schema(kind: str) -> Node:
-    """Return the schema for a kind of value. Raise `KeyError` for an unknown kind."""
+    """Return the JSON Schema for an agent option type. Raise `KeyError` for an unknown type."""
     if kind.startswith("map of "):
         return {**_KINDS["map"], "additionalProperties": _build_type_schema(kind.removeprefix("map of "))}
     return dict(_KINDS[kind])

@@ -1,4 +1,4 @@
-"""Draw the documentation's diagrams of what the examples install."""
+"""Generate the SVG diagrams in the documentation, which show the components that each example installs."""
 
 from collections.abc import Mapping
 

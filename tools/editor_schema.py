@@ -44,7 +44,7 @@ def adapt_for_editors(
     definitions: Mapping[str, Node] = root["$defs"]
 
     def adapt_node(original: Node, name: str) -> Node:
-        """Adapt one node. `name` is the value's dotted path, or "" in a shared definition."""
+        """Adapt a schema node for editors. `name` is the value's dotted path, or "" in a shared definition."""
         node = _inline_reference(_add_hover_text(original, name, kind(original)), definitions)
         for keyword in ("properties", "patternProperties"):
             if keyword in node:
@@ -226,7 +226,7 @@ def _build_negated_prefix_pattern(prefix: str) -> str:
 
 
 def _tune_completion(node: Node) -> Node:
-    """Adjust a node so that completion inserts useful values."""
+    """Adjust a schema node so that editor completion inserts useful values."""
     default = node.get("default")
     _convert_examples_to_snippets(node)
     types = node.get("type", ())
@@ -259,7 +259,7 @@ def _is_numeric_type(types: str | Sequence[str]) -> bool:
 
 
 def _convert_examples_to_snippets(node: Node) -> None:
-    """Convert list and map examples to snippets in place, because the server would insert "[object Object]"."""
+    """Convert list and map examples to snippets in place, or the language server would insert "[object Object]"."""
     nested = [proposal for proposal in node.get("examples", ()) if _is_collection(proposal)]
     snippets = list(node.get("defaultSnippets", ()))
     if nested:

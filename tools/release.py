@@ -1,4 +1,4 @@
-"""List what is left to do before releasing chartgen (docs/contributing/release-process.md): `python -m tools.release`."""
+"""List the problems that block a chartgen release (docs/contributing/release-process.md): `python -m tools.release`."""
 
 import re
 import subprocess
@@ -35,7 +35,7 @@ def _run_git(root: Path, *arguments: str) -> str:
 
 
 def main() -> int:
-    """Print what blocks the release. Return 1 if anything does."""
+    """Print the release blockers. Return 1 if there are any."""
     problems = find_release_blockers(bundled_paths.ROOT, __version__)
     for problem in problems:
         print(problem)

@@ -71,7 +71,7 @@ def load_schema_sources(directory: Path) -> dict[str, Node]:
 
 
 def select_sources_for_version(documents: Mapping[str, Node], consul_version: str) -> dict[str, Node]:
-    """Return the schema sources for one Consul version.
+    """Return the schema sources as they apply to one Consul version.
 
     Values that the version lacks are dropped, and its image versions replace `{version}`, `{control_plane}` and
     `{dataplane}`. A value with `since: "2.1"` exists from that version on, and one with `until: "2.0"` up to and

@@ -36,33 +36,33 @@ SCHEMA_SUBJECTS = (*TYPE_SUBJECTS, "value")
 
 
 class CheckResult(NamedTuple):
-    """Validated values and their findings.
-
-    `expanded` is `merged` with embedded YAML strings parsed into data, and `parsed` has the content of each valid YAML
-    string, by path. `view` and `facts` are what templates read. `reads` has the paths that each rule read, by code.
-
-    `invalid_paths` has the paths of the invalid values, and `blocking_paths` the invalid paths that caused rules to be
-    skipped. `is_readable` is false if the intended values cannot be determined, so that no conclusions can be drawn
-    from them.
-
-    `original_images` maps each image renamed by `transforms` to its original names. `chart` is set if there are no
-    errors.
-    """
+    """Validated values and their findings."""
 
     merged: MergedValues
+    # `merged`, with embedded YAML strings parsed into data
     expanded: MergedValues
+    # the effective values, as templates read them
     view: Section
+    # the properties that templates derive from `view`
     facts: Facts
     findings: tuple[Finding, ...]
+    # decides which findings are reported
     selection: Selector
     strict: bool
+    # the content of each valid embedded YAML string, by key path
     parsed: Mapping[KeyPath, Any] = {}
+    # the key paths that each rule read, by rule code
     reads: Mapping[str, frozenset[KeyPath]] = {}
+    # the key paths of invalid or unknown values
     invalid_paths: frozenset[KeyPath] = frozenset()
+    # the subset of `invalid_paths` that caused rules to be skipped
     blocking_paths: frozenset[KeyPath] = frozenset()
+    # false if the values are for another chart, or if it is unknown which values failed to load
     is_readable: bool = True
     transforms: Transforms | None = None
+    # the original names of each image that `transforms` renamed
     original_images: Mapping[str, tuple[str, ...]] = {}
+    # None if there are errors, or if the values are for a pinned version of the official chart
     chart: Chart | None = None
 
     def with_findings(self, findings: Iterable[Finding]) -> "CheckResult":
@@ -168,7 +168,7 @@ def run_rules(checked: CheckResult) -> CheckResult:
 
 
 def _prepare_rule_facts(checked: CheckResult) -> Facts:
-    """Return the `Facts` for the rules, with YAML strings parsed and invalid values marked."""
+    """Return the `Facts` that rules read, with embedded YAML strings parsed and invalid values marked."""
     if not checked.invalid_paths and not checked.parsed:
         return checked.facts
     complete = schema.fill_removed_defaults(checked.merged.effective)
@@ -181,19 +181,19 @@ def _prepare_rule_facts(checked: CheckResult) -> Facts:
 def check_patches(checked: CheckResult, options: Options) -> CheckResult:
     """Return the result with warnings about plaintext secrets in patch files added."""
     return checked.with_findings(
-        finding for file in _list_patches(options) for finding in plain_secrets.check_patches_for_secrets(file)
+        finding for file in _list_patch_sources(options) for finding in plain_secrets.check_patches_for_secrets(file)
     )
 
 
 def redact_secrets(checked: CheckResult, options: Options) -> CheckResult:
     """Redact the secrets in the values and patches wherever they appear in the findings."""
-    patches = _list_patches(options)
+    patches = _list_patch_sources(options)
     data = [checked.expanded.user, *(source.data for source in (*checked.merged.sources, *patches))]
     texts = ["\n".join(file.lines) for file in patches]
     return checked._replace(findings=redact_findings(checked.findings, texts, data))
 
 
-def _list_patches(options: Options) -> list[Source]:
+def _list_patch_sources(options: Options) -> list[Source]:
     return [patches.source for patches in options.transforms.patches] if options.transforms is not None else []
 
 
@@ -241,7 +241,7 @@ def _escalate_yaml_syntax(finding: Finding, facts: Facts) -> Finding:
 
 
 def _deduplicate_findings(findings: Sequence[Finding], rule_findings: Sequence[Finding]) -> Iterable[Finding]:
-    """Yield schema and rule findings, reporting each mistake once and in the schema's wording.
+    """Yield the schema and rule findings. If both report the same mistake, keep only the schema's finding.
 
     A key that a rule also rejects by name gets the rule's code and severity. If the schema and a rule both have an
     expectation for the same value, the rule contributes only its severity.
@@ -274,7 +274,7 @@ def _deduplicate_findings(findings: Sequence[Finding], rule_findings: Sequence[F
 def report_skipped_rules(paths: Iterable[KeyPath]) -> Iterable[Finding]:
     """Yield a note that some rules were skipped because the values at `paths` are invalid, if there are any.
 
-    It neither counts nor names the rules, so that adding a rule does not change it.
+    The note neither counts nor names the rules, so that adding a rule does not change the note.
     """
     keys = sorted(map(format_path, paths))
     if keys:

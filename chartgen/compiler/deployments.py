@@ -1,4 +1,4 @@
-"""Check the values of deployments where they are written. `check`, `fix` and the language server all start here."""
+"""Check the values embedded in deployments. This is the entry point for `check`, `fix` and the language server."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
@@ -56,7 +56,7 @@ def _add_fallback_location(finding: Finding, deployment: Deployment) -> Finding:
 
 
 def _add_deployment_target(options: Options, deployment: Deployment) -> Options:
-    """Return `options` with the deployment's release name, namespace and chart version added."""
+    """Return `options` with the deployment's release name and namespace, and its chart version unless one is set."""
     location = f"{deployment.span.source}:{deployment.span.line}"
     candidate = TargetCandidate(
         TargetOrigin.DEPLOYMENT, location, release=deployment.release, namespace=deployment.namespace
@@ -71,7 +71,7 @@ def _add_deployment_target(options: Options, deployment: Deployment) -> Options:
 def _adjust_unpinned_findings(findings: Iterable[Finding], *, is_unknown: bool) -> Iterator[Finding]:
     """Adjust the findings for a deployment whose chart version is unpinned or unknown.
 
-    If the version is unknown, findings that depend on the version become warnings or are dropped.
+    If the version is unknown, version-dependent findings become warnings, and `chart-outdated` is dropped.
     """
     for finding in findings:
         if finding.code == "chart-version-assumed":
@@ -141,13 +141,13 @@ def merge_findings(results: Sequence[DeploymentResult]) -> list[Finding]:
     findings: dict[tuple[object, ...], Finding] = {}
     for result in results:
         for finding in result.findings:
-            if finding.code != "ignore-unused" or _is_reported_by_all(finding, results):
+            if finding.code != "ignore-unused" or _is_reported_by_all_readers(finding, results):
                 findings.setdefault((finding.code, finding.message, finding.spans[:1], finding.found), finding)
     return list(findings.values())
 
 
 def merge_outdated_charts(findings: Sequence[Finding]) -> list[Finding]:
-    """Report each pin once, for the deployment with the most vulnerabilities, and merge equal reports of pins."""
+    """Keep the `chart-outdated` finding with the most CVEs at each location, then merge identical findings."""
     outdated = [finding for finding in findings if finding.code == "chart-outdated"]
     worst = {finding.spans: finding for finding in sorted(outdated, key=lambda finding: finding.found.count("CVE-"))}
     merged: dict[tuple[str, str], Finding] = {}
@@ -157,7 +157,7 @@ def merge_outdated_charts(findings: Sequence[Finding]) -> list[Finding]:
     return [*(finding for finding in findings if finding.code != "chart-outdated"), *merged.values()]
 
 
-def _is_reported_by_all(finding: Finding, results: Sequence[DeploymentResult]) -> bool:
+def _is_reported_by_all_readers(finding: Finding, results: Sequence[DeploymentResult]) -> bool:
     """Return whether every deployment that reads the finding's file reports the finding."""
     readers = (result for result in results if finding.spans[0].source in result.deployment.files)
     return all(

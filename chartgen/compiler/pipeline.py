@@ -56,7 +56,7 @@ def run_pipeline(loaded: LoadedValues, options: Options) -> CheckResult:
 
 
 def _run_stages(merged: values.MergedValues, loaded: LoadedValues, options: Options) -> CheckResult:
-    """Validate merged values, and build their chart if they have no errors."""
+    """Validate merged values, and build their chart unless they have errors or are partly unknown."""
     checked = _validate_values(merged, loaded, options)
     if has_errors(checked.findings) or loaded.unreadable_paths:
         # there will be no chart, but one run should report as many errors as possible
@@ -74,7 +74,7 @@ def _validate_values(merged: values.MergedValues, loaded: LoadedValues, options:
 
 
 def _build_chart(checked: CheckResult, options: Options) -> CheckResult:
-    """Render and package valid values. Return a result with the chart, or with the errors that prevented it."""
+    """Build a chart from valid values. Return a result with the chart, or with the errors that prevented it."""
     # before rendering, because templates also write image references into flags
     checked = transform_stages.rewrite_value_images(checked, options.transforms)
     try:

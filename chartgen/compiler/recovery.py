@@ -51,7 +51,7 @@ def check_remaining_values(checked: CheckResult, options: Options) -> list[Findi
 def explain_render_failure(
     failure: Rejected | InvalidValueError, checked: CheckResult, options: Options
 ) -> tuple[Finding, ...]:
-    """Return the findings that explain why rendering was rejected."""
+    """Return the findings that explain why rendering failed. Re-raise `failure` if no finding explains it."""
     raised = failure.diagnostics if isinstance(failure, Rejected) else ()
     # only lenient mode gets here with values of the wrong type or for another chart
     mismatches = [finding for finding in checked.findings if finding.about in (*TYPE_SUBJECTS, "other file")]
@@ -75,7 +75,10 @@ def explain_render_failure(
     errors = [
         replace(finding, weight="refused") for finding in mismatches if not raised or finding.about != "other file"
     ]
-    return (*(errors or checked.findings), *(_locate_at_value(finding, checked.merged.sources) for finding in raised))
+    return (
+        *(errors or checked.findings),
+        *(_point_finding_at_value(finding, checked.merged.sources) for finding in raised),
+    )
 
 
 def _find_enclosing_strings(findings: Sequence[Finding], effective: Mapping[str, Any]) -> list[KeyPath]:
@@ -87,8 +90,8 @@ def _find_enclosing_strings(findings: Sequence[Finding], effective: Mapping[str,
     return [path for path in ancestors if isinstance(tree.get_value(effective, path), str)]
 
 
-def _locate_at_value(finding: Finding, sources: Sequence[Source]) -> Finding:
-    """Point a rendering finding at the line where the user set the offending value."""
+def _point_finding_at_value(finding: Finding, sources: Sequence[Source]) -> Finding:
+    """Point a `bad-pods` or `unwritable-value` finding at the user's value. Return other findings unchanged."""
     if finding.code == "bad-pods":
         return replace(finding, spans=values.find_key_spans(finding.path, sources))
     if finding.code == "unwritable-value":

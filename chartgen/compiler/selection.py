@@ -14,14 +14,13 @@ from chartgen.values.source import Source
 
 
 class Selection(NamedTuple):
-    """The codes to report, as patterns such as `extra-config-*`.
+    """The finding codes to report, as patterns such as `extra-config-*`."""
 
-    A nonempty `select` limits the report to its codes, and `ignore` excludes codes. `files` pairs a file path pattern
-    with the codes to ignore in matching files.
-    """
-
+    # report only these codes; empty means all codes
     select: tuple[str, ...] = ()
+    # the codes to ignore in all files
     ignore: tuple[str, ...] = ()
+    # pairs of a file path pattern and the codes to ignore in matching files
     files: tuple[tuple[str, tuple[str, ...]], ...] = ()
 
 
@@ -53,17 +52,17 @@ class Selector:
             if fnmatchcase(finding.code, code)
         ]
         self.used.update(by_comment)
-        if by_comment or _is_code_matched(finding.code, self.selection.ignore):
+        if by_comment or _matches_code_pattern(finding.code, self.selection.ignore):
             return False
         # notes explain the other findings, so they are always selected
         selected = not self.selection.select or finding.weight == "note"
-        if not selected and not _is_code_matched(finding.code, self.selection.select):
+        if not selected and not _matches_code_pattern(finding.code, self.selection.select):
             return False
         if not finding.spans:
             return True
         file = finding.spans[0].source
         return not any(
-            _is_code_matched(finding.code, codes) and fnmatchcase(file, pattern)
+            _matches_code_pattern(finding.code, codes) and fnmatchcase(file, pattern)
             for pattern, codes in self.selection.files
         )
 
@@ -85,8 +84,8 @@ class Selector:
     def check_ignore_comments(self, *, has_chart: bool) -> Iterator[Finding]:
         """Yield warnings about invalid and unused ignore comments.
 
-        No comment is reported as unused if rules were skipped, because it may be meant for one of them. The same holds
-        for comments about objects unless all objects were validated (`has_chart`).
+        No comment is reported as unused if rules were skipped, because it may be meant for a skipped rule. The same
+        holds for comments about objects unless all objects were validated (`has_chart`).
         """
         unused = self._report_unused_comments(has_chart) if "rules-wait" not in self.seen else ()
         yield from limit_findings(chain(self.invalid_comments, unused))
@@ -117,5 +116,5 @@ def create_selector(selection: Selection, sources: Sequence[Source]) -> Selector
     return Selector(selection, sources, all_ignores, [warning for _, invalid in parsed for warning in invalid])
 
 
-def _is_code_matched(code: str, patterns: Iterable[str]) -> bool:
+def _matches_code_pattern(code: str, patterns: Iterable[str]) -> bool:
     return any(fnmatchcase(code, pattern) for pattern in patterns)

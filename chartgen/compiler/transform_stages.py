@@ -1,4 +1,4 @@
-"""Transform a chart's documents beyond what the values specify: patches, image renames and a baseline."""
+"""Apply patches, image renames and a baseline to a chart's values and rendered documents."""
 
 from collections.abc import Mapping, Sequence
 from typing import Any
@@ -68,7 +68,7 @@ def transform_documents(
     findings: tuple[Finding, ...] = ()
     removed: tuple[patching.RemovedObject, ...] = ()
     if transforms.patches:
-        fixed = _get_fixed_names(checked.merged.effective)
+        fixed = _get_static_names(checked.merged.effective)
         if at_install:
             fixed = {expression: make_placeholder(expression) for expression in fixed}
         patched = patching.apply_patches(rendered.documents, transforms.patches, fixed)
@@ -87,8 +87,8 @@ def transform_documents(
     )
 
 
-def _get_fixed_names(effective: Mapping[str, Any]) -> dict[str, str]:
-    """Return the chart's full name and app label by Helm expression, omitting any that depend on the release."""
+def _get_static_names(effective: Mapping[str, Any]) -> dict[str, str]:
+    """Map the Helm expressions for the full name and app label to their values, if known at build time."""
     fixed = {FULL_NAME: names.get_static_fullname(effective), 'include "consul.name" .': names.get_app_label(effective)}
     return {expression: name for expression, name in fixed.items() if name}
 

@@ -37,7 +37,7 @@ def _has_leaf(data: Any, path: KeyPath) -> bool:
 
 
 def build_null_sources(layers: Sequence[Layer], user: Mapping[str, Any]) -> Iterator[Source]:
-    """Yield sources that set each unknown value to null, so that its key is still validated."""
+    """Yield a source that sets null for each unknown value missing from `user`, so that its key is still validated."""
     for layer in layers:
         for path, span, _ in layer.unknown:
             if tree.has_path(user, path) or any(_has_leaf(user, parent) for parent in tree.iter_ancestors(path)):

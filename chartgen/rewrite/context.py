@@ -1,4 +1,4 @@
-"""Find the other values files, the target and the releases of a file that is being edited."""
+"""Find the context for editing a values file: related values files, the target, and the Helm releases that use it."""
 
 import os
 from collections import Counter
@@ -35,7 +35,7 @@ class EditContext:
     """The other values files, targets and Helm releases that are relevant to editing the files at `paths`.
 
     `others` are the release's other values files, if the user passed any. `since` is the deployed chart version, if the
-    user passed it. `deployments` are those of the repository.
+    user passed it. `deployments` are the repository's deployments.
     """
 
     def __init__(
@@ -56,13 +56,13 @@ class EditContext:
 
     def list_deployments(self, file: str) -> list[Deployment]:
         """Return the deployments that take values from a file."""
-        return [deployment for deployment, _ in self._find_layers(file)]
+        return [deployment for deployment, _ in self._find_deployment_layers(file)]
 
     def is_in_build_file(self, file: str) -> bool:
         """Return whether a chart of `chartgen.yaml` uses a file."""
         return bool(self._finder.find_builds([file]))
 
-    def _find_layers(self, file: str) -> list[tuple[Deployment, int]]:
+    def _find_deployment_layers(self, file: str) -> list[tuple[Deployment, int]]:
         """Return each deployment that has a file as a layer, with the index of that layer."""
         return [
             (deployment, index)
@@ -73,7 +73,9 @@ class EditContext:
 
     def _list_lower_layer_paths(self, file: str) -> list[KeyPath]:
         """Return the key paths that layers below `file` override. The path `()` means that a layer is unknown."""
-        layers = [layer for deployment, index in self._find_layers(file) for layer in deployment.layers[:index]]
+        layers = [
+            layer for deployment, index in self._find_deployment_layers(file) for layer in deployment.layers[:index]
+        ]
         return [
             *(path for layer in layers for path in tidy.find_changed_defaults(layer.source.data)),
             *(unknown.path for layer in layers for unknown in layer.unknown),
@@ -107,7 +109,7 @@ class EditContext:
                 below=[Source("", deployment_values.merge_known_values(deployment.layers[:index]))],
                 above=[Source("", deployment_values.merge_known_values(deployment.layers[index + 1 :]))],
             )
-            for deployment, index in self._find_layers(file)
+            for deployment, index in self._find_deployment_layers(file)
         ]
         for build in self._finder.find_builds([file]):
             loaded = build.load_values(self._values_files)
@@ -146,7 +148,7 @@ def _is_same_file(left: str, right: str) -> bool:
 
 
 def _read_neighboring_values(paths: Sequence[str]) -> dict[str, list[Source]]:
-    """Load the Consul values in the files at `paths` and in their siblings, by real path."""
+    """Load the Consul values from `paths` and from the YAML files in the same directories, keyed by real path."""
     files = [Path(path) for path in paths if path != "-"]
     neighbors = {}
     for file in sorted({*files, *(sibling for path in files for sibling in path.parent.glob("*.y*ml"))}):

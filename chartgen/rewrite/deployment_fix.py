@@ -1,6 +1,6 @@
-"""Apply fixes to the values of deployments where they are written.
+"""Apply fixes to deployments' values by editing the files that define them.
 
-An edit is kept only if the repository, read again with that edit, gives each deployment exactly the intended values.
+After each edit, the repository is read again. The edit is kept only if each deployment has the intended values.
 """
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
@@ -33,18 +33,21 @@ class SkippedFix(NamedTuple):
 
 
 class DeploymentEdits(NamedTuple):
-    """The edited repository, the findings that were fixed and those that remain, and the fixes to apply by hand."""
+    """The result of applying fixes to a repository's deployments."""
 
+    # the repository with the edits applied
     snapshot: Snapshot
     fixed: Sequence[Finding]
+    # the findings after the edits, including a note for each unsafe fix
     remaining: Sequence[Finding]
+    # the fixes that the user must apply by hand
     manual: Sequence[SkippedFix]
 
 
 class DeploymentFixer:
-    """Fixes the deployments that are read from `files`, and edits no other file.
+    """Applies fixes to the deployments that use `files`, editing only these files.
 
-    `read_only` maps the files that must not change either to the reason.
+    `read_only` maps each file that must not be edited to the reason.
     """
 
     def __init__(self, files: Collection[str], options: Options, read_only: Mapping[str, str]) -> None:
@@ -52,7 +55,7 @@ class DeploymentFixer:
         self._findings: list[tuple[Deployment, tuple[Finding, ...]]] = []
 
     def fix_all(self, snapshot: Snapshot, *, unsafe_fixes: bool = False) -> DeploymentEdits:
-        """Apply the fixes one by one, skipping those that are unsafe together with the earlier ones."""
+        """Apply the fixes in turn. Unless `unsafe_fixes` is set, skip a fix if it makes the combined edit unsafe."""
         original, fixed = snapshot, list[Finding]()
         for _ in range(MAX_PASSES):
             before, unsafe, manual = snapshot, dict[Span, Finding](), dict[Span, SkippedFix]()
@@ -78,11 +81,11 @@ class DeploymentFixer:
         """Yield each fixable finding with the index of its deployment, deeper keys first."""
         for index, deployment in enumerate(snapshot.discovery.deployments):
             if not deployment.files.isdisjoint(self._files):
-                fixable = [(finding, finding.fix) for finding in self._check_with_cache(deployment) if finding.fix]
+                fixable = [(finding, finding.fix) for finding in self._get_cached_findings(deployment) if finding.fix]
                 yield from ((index, *entry) for entry in sorted(fixable, key=lambda entry: -len(entry[1].path)))
 
     def apply_fix(self, snapshot: Snapshot, index: int, fix: Fix) -> Snapshot:
-        """Apply a fix to the deployment at an index. Return the same snapshot if an earlier edit made that unnecessary.
+        """Apply a fix to the deployment at `index`. Return the same snapshot if the fix no longer applies.
 
         Raise `ManualEditError` unless every deployment ends up with the intended values.
         """
@@ -92,7 +95,9 @@ class DeploymentFixer:
         spans = _collect_edited_spans(deployments[index], fix)
         edited = snapshot
         for position, deployment in enumerate(deployments):
-            if position == index or (spans & _collect_edited_spans(deployment, fix) and self._has_fix(deployment, fix)):
+            if position == index or (
+                spans & _collect_edited_spans(deployment, fix) and self._has_finding_with_fix(deployment, fix)
+            ):
                 edited = self._edit_layers(edited, position, fix)
         for old, new in zip(deployments, edited.discovery.deployments, strict=True):
             is_changed = not tree.is_identical(
@@ -100,7 +105,9 @@ class DeploymentFixer:
             )
             if old is deployments[index] and not _has_fixed_values(old.layers, new.layers, fix):
                 raise ManualEditError("the edit would not produce the intended values")
-            if is_changed and not (self._has_fix(old, fix) and _has_fixed_values(old.layers, new.layers, fix)):
+            if is_changed and not (
+                self._has_finding_with_fix(old, fix) and _has_fixed_values(old.layers, new.layers, fix)
+            ):
                 raise ManualEditError(f"the edit would also change {old.name} ({old.span.source})")
         return edited
 
@@ -117,10 +124,10 @@ class DeploymentFixer:
         )
         return next(filter(None, risks), "")
 
-    def _has_fix(self, deployment: Deployment, fix: Fix) -> bool:
-        return any(finding.fix == fix for finding in self._check_with_cache(deployment))
+    def _has_finding_with_fix(self, deployment: Deployment, fix: Fix) -> bool:
+        return any(finding.fix == fix for finding in self._get_cached_findings(deployment))
 
-    def _check_with_cache(self, deployment: Deployment) -> tuple[Finding, ...]:
+    def _get_cached_findings(self, deployment: Deployment) -> tuple[Finding, ...]:
         """Return a deployment's findings, without fixes that would remove a key needed by the pinned chart."""
         # a list, because deployments are not hashable
         if (known := next((findings for other, findings in self._findings if other == deployment), None)) is not None:

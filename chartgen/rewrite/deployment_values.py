@@ -1,4 +1,4 @@
-"""What an edit needs to know about a deployment: its merged values, its chart version, and the risk of changing it."""
+"""Compute a deployment's merged values and chart version, and assess the risk of changing its values."""
 
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
@@ -42,7 +42,7 @@ def merge_with_unknown_markers(layers: Sequence[Layer]) -> Any:
 
 
 def find_pinned_version(deployments: Sequence[Deployment], options: Options) -> str | None:
-    """Return the oldest chart version that the options state or that deployments pin.
+    """Return the oldest of `options.chart_version` and the chart versions that the deployments pin.
 
     Without a version in the options, return None unless each deployment pins an exact version.
     """

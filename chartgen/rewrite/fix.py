@@ -173,9 +173,9 @@ def describe_fix(fix: Fix, *, is_done: bool = False) -> str:
 def _adjust_removed_value_fixes(
     findings: Sequence[Finding], sources: Sequence[Source], since: str, *, convert: bool
 ) -> list[Finding]:
-    """Return the findings with each fix for a removed value adjusted to chart version `since`.
+    """Return the findings, offering fixes for removed values only where chart version `since` allows them.
 
-    A normal check has to assume any chart version.
+    A normal check does not know the deployed chart version, so its fixes must be safe for every version.
     """
     _, user, effective = values.merge_values(sources, schema.load_defaults())
     allowed = {}
@@ -274,7 +274,7 @@ def format_unified_diff(before: str, after: str, name: str, *, context: int = 3)
 
 
 def _apply_and_verify(text: str, fixes: Sequence[Fix]) -> str:
-    """Apply fixes and verify the result by parsing it. On failure, retry each half of the fixes separately."""
+    """Apply fixes and verify the result by parsing it. Bisect to skip only the fixes that fail."""
     if not fixes:
         return text
     try:

@@ -23,15 +23,15 @@ _UNDETERMINED = "the effect of the change cannot be determined because the value
 
 
 class ReleaseContext(NamedTuple):
-    """The other values and the chart version of a Helm release that uses a values file.
+    """The other values and the chart version of a Helm release that uses a values file."""
 
-    `below` and `above` are the layers around the file, and `neighbors` are files that may be layered below it. `since`
-    is the version of the official chart, or None if it may be any version.
-    """
-
+    # the layers that the file overrides
     below: Sequence[Source] = ()
+    # the layers that override the file
     above: Sequence[Source] = ()
+    # nearby values files that the file may override, if the actual layers are unknown
     neighbors: Sequence[Source] = ()
+    # the deployed version of the official chart, or None if it is unknown
     since: str | None = None
     options: Options = Options()
 
@@ -134,14 +134,14 @@ def _iter_inherited_values(paths: Sequence[KeyPath], release: ReleaseContext) ->
 def _assess_upgrade(old: UserValues, new: UserValues, changed: Collection[KeyPath], options: Options) -> str:
     """Return why the upgrade is unsafe, or "". Raise `Rejected` if the old or new values do not compile."""
     try:
-        old_state = _compile_state(old, options)
+        old_state = _compile_release_state(old, options)
     except Rejected as rejected:
         # values that even the official chart rejects have never been deployed
         for path in {tuple(error.path) for error in _list_errors(rejected) if error.path}:
             is_edited = any(path[: len(key)] == key[: len(path)] for key in changed)
             old, new = tree.remove_value(old, path), new if is_edited else tree.remove_value(new, path)
-        old_state = _compile_state(old, options)
-    new_state = _compile_state(new, options)
+        old_state = _compile_release_state(old, options)
+    new_state = _compile_release_state(new, options)
     with new_state.target.use_consul():
         changes = diff.compare_objects(old_state, new_state, new_state.target)
         difference = upgrade.assess_upgrade(changes, old_state, new_state)
@@ -161,7 +161,7 @@ def _assess_upgrade(old: UserValues, new: UserValues, changed: Collection[KeyPat
     return next(iter(reasons), "")
 
 
-def _compile_state(user: UserValues, options: Options) -> ReleaseState:
+def _compile_release_state(user: UserValues, options: Options) -> ReleaseState:
     """Compile values as the official chart reads them, ignoring unknown keys."""
     sources = (source.read_mapping(user),)
     return diff.compile_values_state(

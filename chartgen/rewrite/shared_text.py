@@ -1,4 +1,4 @@
-"""Detect text that something other than Consul's release may also read, such as a Terraform variable.
+"""Detect values that the Consul release may share with other resources, such as a Terraform variable.
 
 Reading the deployments again cannot show what an edit does to other resources, so such text is never edited.
 """
@@ -26,7 +26,7 @@ _MAX_REFERENCES = 8
 
 
 def find_read_only_files(snapshot: Snapshot) -> dict[str, str]:
-    """Return the files of deployments that must not be edited at all, each with the reason."""
+    """Return the deployment files that must not be edited, mapped to the reason."""
     reasons = dict.fromkeys(snapshot.discovery.shared_files, SHARED_FILE)
     for name in {name for deployment in snapshot.discovery.deployments for name in deployment.files}:
         if Path(name).is_symlink():
@@ -57,7 +57,7 @@ def _read_lines(repository: Repository, name: str) -> list[str]:
 
 
 def _iter_enclosing_lines(lines: Sequence[str]) -> Iterator[str]:
-    """Yield the last line, and the lines that it is indented under."""
+    """Yield the last line and each less indented line that encloses it, innermost first and without indentation."""
     limit = len(lines[-1]) + 1
     for line in reversed(lines):
         if (content := line.lstrip()) and not content.startswith("#") and len(line) - len(content) < limit:
@@ -110,7 +110,7 @@ def _find_enclosing_definition(repository: Repository, name: str, number: int) -
 
 
 def _search_module(repository: Repository, directory: str, pattern: str) -> list[tuple[str, int]]:
-    """Return the file and number of each line of a Terraform module that matches, apart from comments."""
+    """Return (file, line number) for each non-comment line in a Terraform module that matches `pattern`."""
     return [
         (name, number)
         for name in repository.list_directory(directory)

@@ -39,7 +39,7 @@ BUILD_FILE = StarterFileType(_STARTER_BUILD_FILE, "chartgen.schema.json")
 
 
 def detect_file_type(file: Path) -> StarterFileType:
-    """Return the file type based on the file name."""
+    """Return `BUILD_FILE` for a file named chartgen.yaml, and `VALUES` for any other file."""
     return BUILD_FILE if file.name == project.FILE else VALUES
 
 

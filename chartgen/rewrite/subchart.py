@@ -26,7 +26,7 @@ def edit_subchart_values(text: str, key: str, edit: SubchartEdit) -> tuple[str, 
     """
     try:
         start, stop, column = _find_block(text, key)
-        subchart_text = _HIDE_ENABLED[0].sub(_HIDE_ENABLED[1], _dedent(text[start:stop], column))
+        subchart_text = _HIDE_ENABLED[0].sub(_HIDE_ENABLED[1], _dedent_block(text[start:stop], column))
         edited_text, changes = edit(subchart_text)
         if edited_text == subchart_text:
             return text, changes
@@ -51,7 +51,7 @@ def _find_block(text: str, key: str) -> tuple[int, int, int]:
     return start, yaml_edits.find_entry_lines(text, key_node, value)[1], value.value[0][0].start_mark.column
 
 
-def _dedent(text: str, column: int) -> str:
+def _dedent_block(text: str, column: int) -> str:
     lines = text.splitlines(keepends=True)
     if any(line.strip() and line[:column].strip(" ") for line in lines):
         raise yaml_edits.NotEditable

@@ -20,7 +20,7 @@ _MAX_VALUE_LENGTH = 30
 def report_required_chart(
     converted: Sequence[Finding], name: str, since: str, deployments: Sequence[Deployment]
 ) -> Iterator[Finding]:
-    """Report the chart version that converted values require, with an error for each deployment that pins less."""
+    """Report the chart version that converted values need, and an error for each deployment pinned to an older one."""
     versions = [entry.last for finding in converted if (entry := removed.find_removal(finding.path))]
     if not versions:
         return

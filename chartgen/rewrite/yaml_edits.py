@@ -36,7 +36,7 @@ def edit_yaml(text: str, fixes: Sequence[Fix]) -> str:
 
 
 def _replace_in_place(text: str, fixes: Iterable[Fix]) -> str:
-    """Rename keys and replace scalars."""
+    """Apply `rename` and `replace` fixes. Raise `NotEditable` for a value that is a collection or a block scalar."""
     root = compose_nodes(text)
     replacements = []
     for fix in fixes:
@@ -114,7 +114,7 @@ def compose_nodes(text: str) -> Any:
 
 
 def find_entry(root: Any, path: KeyPath) -> tuple[Any, Any, Any]:
-    """Return the key, value and parent nodes at a path. Raise `NotEditable` if a key is missing."""
+    """Return the key, value and parent YAML nodes at a key path. Raise `NotEditable` if a key is missing."""
     key, value, parent = None, root, None
     for step in path:
         parent = value
@@ -159,7 +159,7 @@ def _find_line_start(text: str, index: int) -> int:
 
 
 def _find_next_line(text: str, index: int) -> int:
-    """Return the start offset of the next line."""
+    """Return the start offset of the line after `index`, or the length of the text on the last line."""
     newline = text.find("\n", index)
     return len(text) if newline < 0 else newline + 1
 
@@ -248,7 +248,7 @@ def _find_deepest_section(root: Any, target: KeyPath) -> tuple[Any, Any, int]:
 
 
 def _insert_flow_entry(text: str, node: Any, names: KeyPath, new_lines: list[str]) -> str:
-    """Append an entry to a flow mapping."""
+    """Append an entry to a flow mapping. Raise `NotEditable` if the entry has several lines."""
     if len(new_lines) > 1:
         raise NotEditable
     value = new_lines[0].partition(":")[2].strip()
@@ -307,7 +307,7 @@ def _remove_flow_entry(text: str, key: Any, value: Any, parent: Any) -> str:
 
 
 def _detect_indent_width(root: Any) -> int:
-    """Return the number of spaces by which the file indents its sections."""
+    """Return the indentation width of the file's first block section, or 2 if there is none."""
     for key, value in root.value if root is not None and root.id == "mapping" else ():
         if value.id == "mapping" and not value.flow_style and value.start_mark.index > key.end_mark.index:
             # the map itself starts at its anchor or tag

@@ -43,7 +43,7 @@ class TrialResult(NamedTuple):
 
 
 def run_trials(chart: Path, consul_version: str, trials: Sequence[Trial]) -> list[TrialResult]:
-    """Render both charts with each trial's values in parallel, and return the results in order."""
+    """Run the trials in parallel against both charts, and return the results in trial order."""
     results = []
     # A forked process would wait forever for the threads of Helm's engine, which it does not inherit.
     # With the default threshold, the garbage collector keeps rescanning the cached objects.

@@ -25,7 +25,7 @@ def format_comparison_report(
     *,
     show_all: bool = False,
 ) -> str:
-    """Return the report for an official chart as Markdown."""
+    """Return a Markdown report of the differences between an official chart and chartgen."""
     chart_consul = ".".join(str(official.metadata.get("appVersion")).split(".")[:2])
     snippets = [difference.format_schema_snippet(chart_consul) for difference in defaults if difference.kind == "added"]
     object_rows, crd_rows = _format_differences(results)
@@ -99,7 +99,7 @@ def _abbreviate_name_list(names: Collection[str]) -> str:
 
 
 def _describe_difference(field: str, official: str, chartgen: str) -> str:
-    """Describe which chart has an object, or both charts' values of a field."""
+    """Describe a difference: which chart has the object, or the field's value in each chart."""
     if PRESENT in (official, chartgen):
         return "only in the official chart" if official else "only in chartgen"
     return f"`{field}`: official {_format_value(official)}, chartgen {_format_value(chartgen)}"

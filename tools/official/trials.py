@@ -1,4 +1,4 @@
-"""The sets of values that both charts are compared with: the defaults, user files, and one changed value at a time."""
+"""Test inputs for comparing the two charts: the defaults, user values files, and single-value changes."""
 
 import json
 from collections.abc import Iterator, Mapping, Sequence
@@ -75,7 +75,7 @@ def compile_trial(
 
 
 def stringify_embedded_values(values: Mapping[str, Any], official_defaults: Mapping[str, Any]) -> Mapping[str, Any]:
-    """Write maps and lists as strings where the official chart requires that, such as in `server.tolerations`."""
+    """Convert maps and lists to strings where the official chart requires a string, as in `server.tolerations`."""
     formats = schema.load_embedded_formats()
     for path, value in [*tree.walk_tree(values)]:
         name = "".join("[]" if isinstance(key, int) else f".{key}" for key in path).lstrip(".")

@@ -43,7 +43,7 @@ def add_stored_baseline(files: Sequence[str], transforms: Transforms | None) -> 
 
 
 def format_baseline(kept: KeptBaseline) -> str:
-    """Format the content of a baseline file."""
+    """Return the YAML text of a baseline file, including its header comment."""
     return _HEADER + format_block_yaml(
         {
             "format": FORMAT,
@@ -58,7 +58,7 @@ def format_baseline(kept: KeptBaseline) -> str:
 def write_with_rollback(path: str, kept: KeptBaseline | None) -> Iterator[None]:
     """Write the baseline file, or delete it if `kept` is None. Restore the old file if the block raises.
 
-    Raise FileExistsError if there is a file that chartgen did not write.
+    Raise `FileExistsError` if `path` is a non-empty file that chartgen did not write.
     """
     target = Path(path)
     old_content = target.read_bytes() if target.is_file() else None
@@ -74,7 +74,7 @@ def write_with_rollback(path: str, kept: KeptBaseline | None) -> Iterator[None]:
 
 
 def _is_written_by_chartgen(content: bytes) -> bool:
-    """Return whether a file has a baseline's header comment or a baseline's top-level keys."""
+    """Return whether `content` has the header comment or the top-level keys of a baseline file."""
     keys = {line.partition(b":")[0] for line in content.splitlines()}
     return b"`chartgen build --baseline`" in content or {b"release", b"namespace", b"objects"} <= keys
 

@@ -23,7 +23,7 @@ from chartgen.values import tree
 def adopt_equivalent_objects(
     documents: tuple[Document, ...], baseline: Baseline, evaluate: ExpressionEvaluator
 ) -> tuple[tuple[Document, ...], KeptBaseline | None]:
-    """Attach to each document the baseline object that differs from it only in formatting.
+    """Attach each baseline object to its document if the two differ only in formatting.
 
     Return the documents, and a record of the kept objects or None if there are none.
 

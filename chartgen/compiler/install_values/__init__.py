@@ -35,7 +35,7 @@ _NAME_SCHEMA = {"pattern": "^[A-Za-z0-9._-]*$"}
 def render_install_values(
     rendered: RenderResult, checked: CheckResult, options: Options
 ) -> tuple[RenderResult, Mapping[KeyPath, Any], tuple[Finding, ...]]:
-    """Render with install-time values; return the documents, the JSON Schemas of each value and any findings.
+    """Render the templates with install-time values. Return the documents, each value's JSON Schemas and the findings.
 
     Raise `Rejected` if a template needs one of these values at build time.
     """
@@ -63,7 +63,7 @@ def render_install_values(
 
 
 def _check_parent_maps(paths: Iterable[KeyPath], values: Mapping[str, Any]) -> Iterator[Finding]:
-    """Report install-time values below a null or a string, where Helm cannot look them up."""
+    """Report each install-time value that Helm cannot look up because one of its parents is not a map."""
     for path in paths:
         parents = (path[:length] for length in range(1, len(path)))
         if parent := next((parent for parent in parents if not isinstance(tree.get_value(values, parent), dict)), None):
@@ -134,7 +134,7 @@ def _join_expressions(documents: Iterable[Document]) -> str:
 
 
 def format_go_operand(path: KeyPath) -> str:
-    """Return the Go template operand for a value."""
+    """Return the Go template operand for a key path, such as `$.Values.server.replicas`."""
     operand = "$.Values"
     for key in path:
         entry = format_go_lookup(operand, str(key))

@@ -113,7 +113,7 @@ def omit_null_entries(data: Any) -> Any:
     """Rewrite a rendered object so that Helm omits each key whose install-time value is null."""
     if not isinstance(data, dict):
         return _map_children(data, omit_null_entries)
-    late_expressions = {key: go for key, item in data.items() if (go := _get_expression(item))}
+    late_expressions = {key: go for key, item in data.items() if (go := _extract_go_expression(item))}
     if late_expressions and len(late_expressions) == len(data):
         # without any entry, a block map would be null instead of empty
         entries = " ".join(f"{to_go_expression(key)} {go}" for key, go in late_expressions.items())
@@ -131,7 +131,7 @@ def omit_null_entries(data: Any) -> Any:
     return rewritten
 
 
-def _get_expression(data: Any) -> str:
+def _extract_go_expression(data: Any) -> str:
     """Return the Go expression in a placeholder from `insert_placeholders`, or "" for any other data."""
     if not isinstance(data, str) or not placeholders.PLACEHOLDER.fullmatch(data):
         return ""
@@ -140,7 +140,7 @@ def _get_expression(data: Any) -> str:
 
 
 def format_template_output(value: Any) -> Any:
-    """Return the string that a template outputs for an `{{ expression }}`."""
+    """Format the result of a Jinja `{{ expression }}`, replacing install-time values with placeholders."""
     if isinstance(value, InstallValue) and value.yields in ("line", "lines"):
         return Markup(value)
     return scalar.format_expression_result(insert_placeholders(value))

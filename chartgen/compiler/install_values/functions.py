@@ -1,4 +1,4 @@
-"""Template filters and functions for install-time values. Each produces the equivalent Go template expression.
+"""Jinja filters and functions that translate operations on install-time values into Go template expressions.
 
 For example, `{{ global.datacenter | upper }}` becomes `{{ upper $.Values.global.datacenter }}` in the chart.
 """
@@ -25,8 +25,8 @@ from chartgen.values.placeholders import make_placeholder, quote_go_string
 _NO_CONSTRAINTS = Constraints()
 
 
-def _wrap_placeholders(data: Any) -> Any:
-    """Convert a string that contains install-time values to an `InstallValue`; return other data unchanged."""
+def _convert_to_install_value(data: Any) -> Any:
+    """Convert a string with install-time placeholders to an `InstallValue`. Return other data unchanged."""
     if not isinstance(data, str) or not placeholders.can_yield_more_than("word", data):
         return data
     return InstallValue(placeholders.convert_to_go_expression(data), data, {}, _NO_CONSTRAINTS, yields="text")
@@ -112,11 +112,11 @@ _ENCODERS = frozenset(("lower", "sh", "sh_bare", "sh_expand", "sh_noglob", "uppe
 
 
 def extend_filter(name: str, original: Callable[..., Any]) -> Callable[..., Any]:
-    """Wrap a filter so that it also accepts install-time values."""
+    """Wrap a filter to pass install-time values to its `INSTALL_TIME_FILTERS` variant, or else to reject them."""
     install_filter = INSTALL_TIME_FILTERS.get(name, require_build_time_value(original))
 
     def wrapper(value: Any, *args: Any, **kwargs: Any) -> Any:
-        value = _wrap_placeholders(value) if name in _ENCODERS else value
+        value = _convert_to_install_value(value) if name in _ENCODERS else value
         return (
             install_filter(value, *args, **kwargs)
             if isinstance(value, InstallValue)
@@ -128,7 +128,7 @@ def extend_filter(name: str, original: Callable[..., Any]) -> Callable[..., Any]
 
 def concatenate(parts: Iterable[Any]) -> Any:
     """Concatenate `parts`, for the `~` operator."""
-    parts = [*map(_wrap_placeholders, parts)]
+    parts = [*map(_convert_to_install_value, parts)]
     first = next((part for part in parts if isinstance(part, InstallValue)), None)
     if first is None:
         return concatenate_strings(parts)

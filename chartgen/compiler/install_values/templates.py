@@ -23,7 +23,7 @@ from chartgen.render.scalar import Markup
 
 
 def evaluate_or(left: Any, right: Callable[[], Any]) -> Any:
-    """Evaluate `left or right`. If `left` is an empty or boolean install-time value, use Go's `default`."""
+    """Evaluate `left or right`. If `left` is an empty or boolean install-time value, use Helm's `default`."""
     if not isinstance(left, InstallValue) or (left.at_build and not isinstance(left.at_build, bool)):
         return left or right()
     fallback = right()
@@ -33,7 +33,7 @@ def evaluate_or(left: Any, right: Callable[[], Any]) -> Any:
 
 
 def evaluate_conditional(test: Any, yes: Callable[[], Any], no: Callable[[], Any]) -> Any:
-    """Evaluate `yes if test else no`. If `test` is an install-time boolean, use Go's `ternary`."""
+    """Evaluate `yes if test else no`. If `test` is an install-time boolean, use Helm's `ternary`."""
     if not isinstance(test, InstallValue) or not isinstance(test.at_build, bool):
         return yes() if test else no()
     if_true, if_false = yes(), no()

@@ -31,9 +31,11 @@ _COMPONENTS = "components"
 
 
 class BuildTimeReason(NamedTuple):
-    """The reason why a value cannot be set at install time: what a template does with it, and where."""
+    """The reason why a value cannot be set at install time."""
 
+    # the message, in which @ stands for `location`
     template: str
+    # the file and line of the Jinja template that needs the value, or `_COMPONENTS`
     location: str
 
     @property
@@ -70,7 +72,10 @@ class Constraints:
 
 
 def _find_template_location() -> str:
-    """Return the file and line of the template being rendered; "" for files without objects, such as NOTES.txt."""
+    """Return the file and line of the template being rendered, or `_COMPONENTS` for a component.yaml expression.
+
+    Return "" outside a template, and for templates without objects, such as NOTES.txt.
+    """
     frames = [(frame.f_globals.get("__jinja_template__"), line) for frame, line in walk_stack(None)]
     templates = [(template, line) for template, line in frames if template is not None]
     if not templates or any(template.name.endswith((".txt.j2", ".tpl.j2")) for template, _ in templates):
@@ -84,7 +89,7 @@ def _find_template_location() -> str:
 
 
 def _make_build_time_operator(operation: Callable[..., Any]) -> Callable[..., Any]:
-    """Create an operator method that needs the build-time value."""
+    """Create an `InstallValue` operator that uses the build-time value and rejects the value for install time."""
     return lambda value, *others: operation(value.require_at_build(), *others)
 
 
@@ -126,7 +131,7 @@ class InstallValue:
             self.constraints.reject(path, reason)
 
     def require_at_build(self) -> Any:
-        """Return the build-time value, and record that it cannot be set at install time."""
+        """Return the build-time result, and record that the expression's chart values are needed at build time."""
         self.reject(NEEDED_AT_BUILD)
         return self.at_build
 

@@ -1,4 +1,4 @@
-"""Check values against a pinned version of the official chart, which chartgen need not be able to compile.
+"""Check values against a pinned version of the official chart, even a version that chartgen cannot compile.
 
 `keys` validates the keys with the table of chart versions, and separates the values that chartgen's schema describes.
 The normal stages check those values over the pinned chart's defaults. `relevance` then keeps the findings that apply
@@ -26,7 +26,7 @@ def check_pinned_values(
     user = values.merge_sources(loaded.sources)
     with consul_versions.use_consul_version(pin.nearest_supported.name, explicit=False):
         described, key_findings = keys.check_pinned_keys(user, loaded.sources, pin)
-        merged = MergedValues(loaded.sources, described, merging.apply_defaults(described, _load_defaults(pin)))
+        merged = MergedValues(loaded.sources, described, merging.apply_defaults(described, _load_pinned_defaults(pin)))
         checked = run_stages(merged, loaded, options)
         findings = relevance.select_relevant_findings(checked.findings, user, pin, read_errors=loaded.findings)
     if all(finding.about != "other file" for finding in findings):
@@ -39,7 +39,7 @@ def check_pinned_values(
     return checked._replace(findings=checked.filter_findings(findings), expanded=expanded, chart=None)
 
 
-def _load_defaults(pin: ChartPin) -> dict[str, Any]:
+def _load_pinned_defaults(pin: ChartPin) -> dict[str, Any]:
     """Return the schema's defaults, overridden by the pinned chart's defaults for shared keys."""
     defaults = schema.load_defaults()
     for path, default in tree.collect_leaves(chart_versions.get_default((), pin.version)).items():

@@ -1,4 +1,4 @@
-"""Validate keys against a pinned chart version, and the types that chartgen's schema cannot validate for it."""
+"""Validate keys against a pinned chart version, and check types where chartgen's schema does not apply."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
@@ -26,7 +26,7 @@ def check_pinned_keys(
 ) -> tuple[Mapping[str, Any], list[Finding]]:
     """Check keys against the pinned chart. Return the values left for schema validation, and the findings."""
     effective = merging.apply_defaults(user, chart_versions.get_default((), pin.version))
-    described, findings, removals = user, [], _find_removals(user)
+    described, findings, removals = user, [], _find_removal_fixes(user)
     for path, finding in _iter_excluded_keys(user, (), effective, pin):
         described = tree.remove_value(described, path)
         if finding and finding.code == "removed-value":
@@ -35,8 +35,8 @@ def check_pinned_keys(
     return described, limit_findings(findings)
 
 
-def _find_removals(user: Mapping[str, Any]) -> dict[KeyPath, Fix]:
-    """Return the fixes for the removed keys that have no replacement, by path."""
+def _find_removal_fixes(user: Mapping[str, Any]) -> dict[KeyPath, Fix]:
+    """Return the fixes that delete obsolete keys from the user's values, by key path."""
     conversions = removed.find_conversions(user, merging.apply_defaults(user, schema.load_defaults()))
     fixes = (finding.fix for finding in flatten_findings(conversions))
     return {fix.path: fix for fix in fixes if fix and fix.action == "remove"}
@@ -77,10 +77,10 @@ def _iter_excluded_keys(
         path = (*parent, name)
         key = get_table_path(path)
         if chart_versions.is_chartgen_only(key):
-            yield path, _report_chartgen_only(path)
+            yield path, _report_chartgen_only_key(path)
         elif not pin.reads(key):
             if versions := chart_versions.list_versions_reading_key(key):
-                yield path, _report_other_version(path, versions, pin)
+                yield path, _report_key_of_other_version(path, versions, pin)
             elif not _is_in_schema(key[:-1]):
                 yield path, _report_unknown_key(path, pin)
         elif path in _GATEWAY_LISTS and isinstance(value, list):
@@ -94,7 +94,7 @@ def _iter_excluded_keys(
 def _iter_excluded_values(
     value: Any, path: KeyPath, effective: Mapping[str, Any], pin: ChartPin
 ) -> Iterator[tuple[KeyPath, Finding | None]]:
-    """Yield (path, finding or None) for a value and its children if the schema cannot validate them."""
+    """Yield (path, finding or None) for each part of a value that chartgen's schema cannot validate for this pin."""
     key = get_table_path(path)
     if isinstance(value, Mapping) and _is_section(key, pin):
         yield from _iter_excluded_keys(value, path, effective, pin)
@@ -106,7 +106,7 @@ def _iter_excluded_values(
         elif not _is_in_schema(key) or (isinstance(value, str) and not _can_be_string(key)):
             yield path, None
     elif not _is_in_schema(key) or (tree.has_path(schema.load_sections(), key) and not _is_section(key, pin)):
-        yield path, _check_type(path, value, pin)
+        yield path, _check_type_against_default(path, value, pin)
 
 
 def _list_pinned_keys(section: KeyPath, pin: ChartPin) -> list[str]:
@@ -131,7 +131,7 @@ def _can_be_string(key: KeyPath) -> bool:
     return not types or "string" in types
 
 
-def _check_type(path: KeyPath, value: Any, pin: ChartPin) -> Finding | None:
+def _check_type_against_default(path: KeyPath, value: Any, pin: ChartPin) -> Finding | None:
     """Return a finding if a value's type differs from its default's type. Helm treats `1` and `"1"` alike."""
     key = get_table_path(path)
     default = chart_versions.get_default(key, pin.version)
@@ -165,7 +165,7 @@ def _report_non_string(path: KeyPath, value: Any, effective: Mapping[str, Any], 
     return finding if chart_versions.is_key_in_use(path, effective) else replace(finding, weight="unwise")
 
 
-def _report_chartgen_only(path: KeyPath) -> Finding:
+def _report_chartgen_only_key(path: KeyPath) -> Finding:
     message = f"the official chart ignores {format_path(path)}; only charts that chartgen compiles have this key"
     hint = remove(path).with_text("remove the key, or deploy a chart from `chartgen build`")
     return Finding("key-not-in-chart", message, path=path, hint=hint)
@@ -182,7 +182,7 @@ def _report_unknown_key(path: KeyPath, pin: ChartPin) -> Finding:
     )
 
 
-def _report_other_version(path: KeyPath, versions: Sequence[str], pin: ChartPin) -> Finding:
+def _report_key_of_other_version(path: KeyPath, versions: Sequence[str], pin: ChartPin) -> Finding:
     """Report a key that the pinned chart lacks because it was added later or removed earlier."""
     pinned = f"you pin {pin.text}" + (f", which resolves to {pin.version}" if pin.resolution == "range" else "")
     later = [version for version in versions if parse_version_number(version) > parse_version_number(pin.version)]

@@ -1,4 +1,4 @@
-"""Decide which findings of the normal stages apply to a pinned version of the official chart, and their severity."""
+"""Filter the compiler's findings for a pinned version of the official chart, and adjust their severity."""
 
 import re
 from collections.abc import Iterable, Mapping, Sequence
@@ -66,13 +66,13 @@ def select_relevant_findings(
         elif _is_about_structure(finding):
             selected.append(_adapt_structure_finding(finding, pin))
         elif _is_relevant_to_pin(finding, user, pin):
-            adapted = _adapt_image_finding(_restrict_hint(finding, pin), user, pin)
+            adapted = _adapt_image_finding(_drop_unusable_alternatives(finding, pin), user, pin)
             selected.append(adapted if pin.is_compiled else _downgrade_to_warning(adapted, pin))
     return selected
 
 
 def _is_about_input(finding: Finding) -> bool:
-    """Return whether a finding is about the files or flags, so that the chart version does not matter."""
+    """Return whether a finding is about the input files or flags, and thus applies to every chart version."""
     if finding.code in _NEVER_RELEVANT or finding.about == "object":
         return False
     return not finding.path or finding.about in ("setup", "whole text", "other file")
@@ -90,7 +90,7 @@ def _adapt_structure_finding(finding: Finding, pin: ChartPin) -> Finding:
     """Adjust the severity and hint of a finding about a key or type to the pinned chart version."""
     if finding.code != "unknown-key":
         return _downgrade_to_warning(finding, pin) if pin.is_before(FIRST_CHART_WITH_RULES) else finding
-    targets = [finding.meant, *(edit.path for edits in _get_alternatives(finding) for edit in edits)]
+    targets = [finding.meant, *(edit.path for edits in _get_hint_alternatives(finding) for edit in edits)]
     is_misleading = not all(keys.is_key_in_chart(target, pin) for target in targets)
     # without a target, the hint for a key in a section offers the current chart's keys, or a patch
     if is_misleading or (not any(targets) and len(finding.path) > 1 and pin.reads(finding.path[:-1])):
@@ -127,7 +127,9 @@ def _can_apply_to_uncompiled_chart(finding: Finding, user: Mapping[str, Any], pi
     if pin.resolution == "unknown" or pin.is_before(_FIRST_CHARTS.get(finding.code, FIRST_CHART_WITH_RULES)):
         return False
     # a rule that only a newer key can satisfy is about a newer feature
-    return bool(finding.spans) and (not _get_alternatives(finding) or bool(_list_usable_alternatives(finding, pin)))
+    return bool(finding.spans) and (
+        not _get_hint_alternatives(finding) or bool(_list_usable_alternatives(finding, pin))
+    )
 
 
 def _is_overridden(path: KeyPath, user: Mapping[str, Any], pin: ChartPin) -> bool:
@@ -137,20 +139,22 @@ def _is_overridden(path: KeyPath, user: Mapping[str, Any], pin: ChartPin) -> boo
     return any(value is not None and value != tree.get_value(defaults, leaf) for leaf, value in leaves.items())
 
 
-def _get_alternatives(finding: Finding) -> Sequence[tuple[Edit, ...]]:
+def _get_hint_alternatives(finding: Finding) -> Sequence[tuple[Edit, ...]]:
     return finding.hint.alternatives if isinstance(finding.hint, Hint) else ()
 
 
 def _list_usable_alternatives(finding: Finding, pin: ChartPin) -> list[tuple[Edit, ...]]:
     return [
-        edits for edits in _get_alternatives(finding) if all(keys.is_key_in_chart(edit.path, pin) for edit in edits)
+        edits
+        for edits in _get_hint_alternatives(finding)
+        if all(keys.is_key_in_chart(edit.path, pin) for edit in edits)
     ]
 
 
-def _restrict_hint(finding: Finding, pin: ChartPin) -> Finding:
+def _drop_unusable_alternatives(finding: Finding, pin: ChartPin) -> Finding:
     """Drop each alternative in a finding's hint whose keys are missing from the pinned chart."""
     usable = _list_usable_alternatives(finding, pin)
-    if len(usable) == len(_get_alternatives(finding)):
+    if len(usable) == len(_get_hint_alternatives(finding)):
         return finding
     hints = [combine_hints(*map(_describe_edit, edits)) for edits in usable]
     return replace(finding, hint=reduce(or_, hints) if hints else "", fix=None)

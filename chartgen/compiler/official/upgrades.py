@@ -20,7 +20,7 @@ _CONTROL_PLANE, _DATAPLANE = "global.imageK8S", "global.imageConsulDataplane"
 
 
 def find_upgrade_path(version: str, *, enterprise: bool = False) -> list[str]:
-    """Return the chart versions to install, in order, to get from a recorded version to the newest."""
+    """Return the chart versions to install, in order, to upgrade from `version` to the newest chart version."""
     versions = chart_versions.list_chart_versions()
     later = [other for other in versions if parse_version_number(other) > parse_version_number(version)]
     newest_by_consul = {_get_consul_minor(other): other for other in later}
@@ -38,7 +38,7 @@ def report_outdated_chart(pin: ChartPin, checked: CheckResult, spans: tuple[Span
     effective = checked.merged.effective
     images = {key: str(_get_dotted_value(effective, key)) for key in _list_image_keys(checked, pin)}
     unassessed = [
-        key for key, image in images.items() if not _has_version_tag(image) or _is_value_unknown(key, checked)
+        key for key, image in images.items() if not _is_versioned_consul_image(image) or _is_value_unknown(key, checked)
     ]
     assessed = {key: image for key, image in images.items() if key not in unassessed}
     vulnerabilities = _find_vulnerabilities(assessed, effective)
@@ -58,7 +58,7 @@ def report_outdated_chart(pin: ChartPin, checked: CheckResult, spans: tuple[Span
 
 
 def format_migrate_command(pin: ChartPin, spans: tuple[Span, ...]) -> str:
-    """Return the command that lists the upgrade steps. `spans` locate the pin, if a deployment has it."""
+    """Return the command that lists the upgrade steps. `spans` locate the pinned version in a deployment, if any."""
     since = "" if spans and pin.resolution == "exact" else f" --from {pin.version}"
     return f"chartgen migrate{since} --diff {shlex.quote(spans[0].source) if spans else 'FILE'}"
 
@@ -71,11 +71,11 @@ def _get_dotted_value(values: Mapping[str, Any], key: str) -> Any:
     return tree.get_value(values, key.split("."))
 
 
-def _is_enabled(effective: Mapping[str, Any], key: str) -> bool:
+def _is_key_enabled(effective: Mapping[str, Any], key: str) -> bool:
     return bool(chart_versions.resolve_value(tuple(key.split(".")), effective))
 
 
-def _has_version_tag(image: str) -> bool:
+def _is_versioned_consul_image(image: str) -> bool:
     is_consul_image = image_versions.find_image_kind(image) is not None
     return is_consul_image and parse_minor_version(image_name.get_tag(image)) != UNKNOWN_VERSION
 
@@ -87,12 +87,14 @@ def _is_value_unknown(key: str, checked: CheckResult) -> bool:
 def _list_image_keys(checked: CheckResult, pin: ChartPin) -> list[str]:
     """Return the keys of the images that the release runs."""
     effective = checked.merged.effective
-    overrides = [f"{section}.image" for section in ("server", "client") if _is_enabled(effective, f"{section}.enabled")]
+    overrides = [
+        f"{section}.image" for section in ("server", "client") if _is_key_enabled(effective, f"{section}.enabled")
+    ]
     agents = [
         key if _get_dotted_value(effective, key) or _is_value_unknown(key, checked) else "global.image"
         for key in overrides
     ]
-    dataplane = [_DATAPLANE] if _is_enabled(effective, "connectInject.enabled") else []
+    dataplane = [_DATAPLANE] if _is_key_enabled(effective, "connectInject.enabled") else []
     return [key for key in dict.fromkeys([*agents, _CONTROL_PLANE, *dataplane]) if pin.reads(tuple(key.split(".")))]
 
 
@@ -102,7 +104,7 @@ def _find_vulnerabilities(images: Mapping[str, str], effective: Mapping[str, Any
         (cve, vulnerability)
         for image in images.values()
         for cve, vulnerability in image_versions.find_vulnerabilities(image).items()
-        if all(_is_enabled(effective, key) for key in vulnerability.get("when", ()))
+        if all(_is_key_enabled(effective, key) for key in vulnerability.get("when", ()))
     ]
     return dict(sorted(rows, key=lambda row: -row[1].get("cvss", 0)))
 
