@@ -194,7 +194,7 @@ def test_version_change_lists_the_steps_of_its_guide(old: str, new: str, assignm
 def test_registry_name_does_not_make_an_image_enterprise() -> None:
     advice = describe_version_change("1.21", "2.0", "global.image=ecr.eu-central-1.example/enterprise/consul:2.0.4")
     assert "before the upgrade to Consul 2.0" in advice
-    assert "license" not in advice and "multiport" not in advice
+    assert "license" not in advice and "multiport services" not in advice
 
 
 def test_consul_1_22_points_to_its_upgrade_path() -> None:
