@@ -30,7 +30,7 @@ def format_values_file(plan: AdoptionPlan, comments: Mapping[KeyPath, Comments])
     for use_blocks in (True, False):
         body = _dump_yaml(_build_yaml_node(plan.values, (), annotated, use_blocks=use_blocks))
         text = f"{_format_comments(header)}\n{body}{_format_comments(footer)}"
-        if _is_parsed_as(text, plan.values):
+        if _can_round_trip(text, plan.values):
             return text
     message = f"the values of {plan.deployment.name} cannot be written as YAML without loss; copy the values by hand"
     raise Rejected([Finding("bad-value", message, spans=(plan.deployment.span,))])
@@ -55,7 +55,7 @@ def _format_comments(lines: list[str]) -> str:
     return "".join(f"# {replace_nonprintable(line)}".rstrip() + "\n" for line in lines)
 
 
-def _is_parsed_as(text: str, expected: Mapping[str, Any]) -> bool:
+def _can_round_trip(text: str, expected: Mapping[str, Any]) -> bool:
     try:
         return tree.is_identical(source.read_text(text, "").data, source.read_mapping(expected).data)
     except Rejected:

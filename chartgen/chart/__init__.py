@@ -40,7 +40,7 @@ def _read_install_helpers() -> str:
     return (bundled_paths.TEMPLATES / _INSTALL_VALUES).read_text(encoding="utf-8")
 
 
-def _use_chart_schema(method: Callable[..., T]) -> Callable[..., T]:
+def _run_with_chart_schema(method: Callable[..., T]) -> Callable[..., T]:
     """Decorate a chart method to run with the schema of its Consul version and to raise public `Diagnostic`s."""
 
     @wraps(method)
@@ -62,7 +62,7 @@ class Chart(ChartFields):
         return release_name.find_release_name_limit(self.documents, names.get_app_label(self.values))
 
     @cached_property
-    @_use_chart_schema
+    @_run_with_chart_schema
     def files(self) -> dict[str, str]:
         """The content of each file, keyed and sorted by its path in the chart."""
         # imported lazily, because `check` formats no files
@@ -109,12 +109,12 @@ class Chart(ChartFields):
         return f"chartgen build -f {self.name}/values.yaml{name}{flags}{patches}{about}"
 
     @cached_property
-    @_use_chart_schema
+    @_run_with_chart_schema
     def chart_yaml(self) -> dict[str, Any]:
         """The content of Chart.yaml, as data."""
         return metadata.build_chart_yaml(self)
 
-    @_use_chart_schema
+    @_run_with_chart_schema
     def listed(self) -> list[dict[str, str]]:
         """Return the kind, name and file of each object, for a Helm release named RELEASE."""
         evaluate = install_time.make_name_evaluator(self.values, "RELEASE", "NAMESPACE")
@@ -148,7 +148,7 @@ class Chart(ChartFields):
             return ""
         return mermaid.render_mermaid(topology.derive_topology(objects))
 
-    @_use_chart_schema
+    @_run_with_chart_schema
     def objects(self, release: str = "consul", namespace: str = "default", *, upgrade: bool = False) -> Iterator[Any]:
         """Return an iterator over the template name and data of each object as Helm installs it.
 
@@ -192,7 +192,7 @@ class Chart(ChartFields):
         parts = self.manifests_by_file(release, namespace, upgrade=upgrade, every_hook=every_hook)
         return "---\n" + "---\n".join(f"# {file}\n{text}" for file, text in parts)
 
-    @_use_chart_schema
+    @_run_with_chart_schema
     def manifests_by_file(
         self,
         release: str = "consul",

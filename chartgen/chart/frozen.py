@@ -28,7 +28,7 @@ _PARTLY_BAKED_DESCRIPTION = (
     "Keys with a type can be set at install time. To change any other value, build a new version."
 )
 # stands for an install-time value in frozen.json
-_ANY = "any"
+_ANY_VALUE = "any"
 
 InstallValues: TypeAlias = Mapping[KeyPath, Sequence[Mapping[str, Any]]]
 
@@ -108,7 +108,7 @@ def _iter_rejected_paths(value: Any, accepted: Any, path: KeyPath) -> Iterator[K
     if isinstance(accepted, dict) and isinstance(value, dict | None):
         for key in sorted({*accepted, *(value or ())}):
             yield from _iter_rejected_paths((value or {}).get(key), accepted.get(key, [None]), (*path, key))
-    elif accepted != _ANY and (isinstance(accepted, dict) or value not in accepted):
+    elif accepted != _ANY_VALUE and (isinstance(accepted, dict) or value not in accepted):
         yield path
 
 
@@ -159,7 +159,7 @@ def _build_accepted_values(
 ) -> Any:
     """Return the frozen.json subtree for the value at `path`: a map, a list of accepted values, or "any"."""
     if path in install_values:
-        return _ANY
+        return _ANY_VALUE
     if not isinstance(value, dict) or (
         sections is None and not any(paths_overlap(path, install_path) for install_path in install_values)
     ):

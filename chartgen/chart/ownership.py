@@ -25,7 +25,7 @@ _LEGACY_FILES = (
     "templates/release-name.yaml templates/zzz-frozen.yaml"
 )
 _MAX_LISTED = 5
-_CHOOSE_ANOTHER = "or choose another output directory or chart name"
+_CHOOSE_ANOTHER_HINT = "or choose another output directory or chart name"
 
 
 def require_replaceable_directory(directory: Path, inputs: Iterable[str] = (), archives: Iterable[Path] = ()) -> None:
@@ -34,21 +34,23 @@ def require_replaceable_directory(directory: Path, inputs: Iterable[str] = (), a
     `inputs` are the files that the build read. `archives` may include the archive of the chart in the directory.
     """
     if directory.is_symlink():
-        _reject_replacement(directory, f"is a symbolic link. Remove the link, {_CHOOSE_ANOTHER}")
+        _reject_replacement(directory, f"is a symbolic link. Remove the link, {_CHOOSE_ANOTHER_HINT}")
     if not directory.exists():
         return
     if not directory.is_dir():
-        _reject_replacement(directory, f"is a file, not a chart directory. Move the file, {_CHOOSE_ANOTHER}")
+        _reject_replacement(directory, f"is a file, not a chart directory. Move the file, {_CHOOSE_ANOTHER_HINT}")
     if inside := [name for name in inputs if Path(name).resolve().is_relative_to(directory.resolve())]:
         _reject_replacement(
             directory,
-            f"contains {_format_file_names(inside)}, an input of this build. Move the input, {_CHOOSE_ANOTHER}",
+            f"contains {_format_file_names(inside)}, an input of this build. Move the input, {_CHOOSE_ANOTHER_HINT}",
         )
     if all(entry.name in _FILE_MANAGER_FILES for entry in directory.iterdir()):
         return
     chart_yaml = directory / "Chart.yaml"
     if not chart_yaml.is_file() or not is_compiled_by_chartgen(chart_yaml.read_text("utf-8", errors="replace")):
-        _reject_replacement(directory, f"is not a chart that chartgen compiled. Move the directory, {_CHOOSE_ANOTHER}")
+        _reject_replacement(
+            directory, f"is not a chart that chartgen compiled. Move the directory, {_CHOOSE_ANOTHER_HINT}"
+        )
     if edited := _find_added_or_edited_files(directory, archives):
         _reject_replacement(
             directory,
@@ -62,7 +64,7 @@ def require_replaceable_archive(archive: Path) -> None:
     if not archive.exists() or not archive.stat().st_size:
         return
     if not is_compiled_by_chartgen(_try_read_archive(archive).get("Chart.yaml", b"").decode(errors="replace")):
-        _reject_replacement(archive, f"is not a chart that chartgen compiled. Move the file, {_CHOOSE_ANOTHER}")
+        _reject_replacement(archive, f"is not a chart that chartgen compiled. Move the file, {_CHOOSE_ANOTHER_HINT}")
 
 
 def _find_added_or_edited_files(directory: Path, archives: Iterable[Path]) -> list[str]:

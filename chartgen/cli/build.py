@@ -18,7 +18,7 @@ from chartgen.cli.command import command
 from chartgen.cli.exit_codes import FINDINGS, SUCCESS, get_exit_code
 from chartgen.cli.missing_values import reject_defaults_as_next_version, warn_about_unused_values
 from chartgen.cli.output import Output, format_table
-from chartgen.cli.target import print_next_step, report_target
+from chartgen.cli.target import print_next_step, print_target
 from chartgen.compiler import pipeline
 from chartgen.compiler.baseline import baseline_file
 from chartgen.compiler.selection import Selection
@@ -38,7 +38,7 @@ from chartgen.report.finding import attach_fallback_locations
 from chartgen.report.formats import FORMATS
 from chartgen.target import TargetCandidate, resolve_target
 from chartgen.target.inputs import inspect_manifests
-from chartgen.transforms import KeptBaseline, Transforms
+from chartgen.transforms import PreservedBaselineObjects, Transforms
 from chartgen.values.inputs import ValuesArguments
 from chartgen.values.writing import write_file
 
@@ -203,7 +203,7 @@ def build(
     warn_about_unused_values(inputs, output)
     try:
         finder = TargetFinder(build_file)
-        requested = requested.with_candidates(target_flags, finder.inspect_build_file(requested.files))
+        requested = requested.with_target_candidates(target_flags, finder.inspect_build_file(requested.files))
         transforms = _add_baseline(requested, adjustments.load())
         with _pull_newest_charts(requested, plain_http=extra.plain_http) as pulled:
             chart = _compile_chart(
@@ -277,7 +277,9 @@ def _compile_chart(build: Build, inputs: ValuesArguments, transforms: Transforms
     options = build._replace(baseline=None).make_options(selection)._replace(transforms=transforms)
     if build.baseline is not None and transforms is not None and (baseline := transforms.baseline) is not None:
         running = inspect_manifests(baseline.objects) if baseline.is_complete else baseline.helm_release
-        options = options.with_candidates(running._replace(release=baseline.release, namespace=baseline.namespace))
+        options = options.with_target_candidates(
+            running._replace(release=baseline.release, namespace=baseline.namespace)
+        )
     return pipeline.compile_sources(inputs.load_inputs(expected=True), options)
 
 
@@ -348,7 +350,7 @@ def _write_chart(
             chart=charts.serialize_chart(summarize_outcome(outcome)),
         )
     elif output.format == "text" and not output.quiet:
-        report_target(chart.target, output)
+        print_target(chart.target, output)
         output.write(_format_build_summary(outcome, output) + _describe_baseline(kept, baseline_path))
         print_next_step(outcome.decision.next_step, outcome.published.archive, output)
     return SUCCESS
@@ -371,7 +373,7 @@ def _format_build_summary(outcome: PublishOutcome, output: Output) -> str:
     return f"{name}\n{len(objects)} objects in {published.place}{listing}\n"
 
 
-def _describe_baseline(kept: KeptBaseline | None, file: str | None) -> str:
+def _describe_baseline(kept: PreservedBaselineObjects | None, file: str | None) -> str:
     """Describe how many objects keep the baseline's formatting, or return "" if there is no baseline."""
     if kept is None:
         return "" if file is None else "\nno objects need the baseline's formatting\n"

@@ -73,7 +73,7 @@ def apply_command_line_options(build: Build) -> Build:
     release, namespace = context.params.get("release"), context.params.get("namespace")
     flags = TargetCandidate(TargetOrigin.FLAG, consul=overrides.get("consul"), release=release, namespace=namespace)
     patches = [file for file in context.params.get("patches", ()) if file not in build.patches]
-    return build._replace(**overrides, patches=(*build.patches, *patches)).with_candidates(flags)
+    return build._replace(**overrides, patches=(*build.patches, *patches)).with_target_candidates(flags)
 
 
 def is_on_command_line(option: str) -> bool:
@@ -90,11 +90,11 @@ def select_charts(all_charts: ProjectCharts, names: tuple[str, ...]) -> ProjectC
         return all_charts
     for name in names:
         # a chart may be missing because its entry is invalid, which the findings report
-        if not all_charts.match_names([name]) and not has_errors(all_charts.findings):
+        if not all_charts.select_builds_by_name([name]) and not has_errors(all_charts.findings):
             suggestion = suggest.find_closest_name(name, sorted({build.name for build in all_charts.builds}))
             hint = f"; did you mean {suggestion}?" if suggestion else ""
             raise click.BadParameter(f"{project.FILE} has no chart named {name}{hint}", param_hint="--chart")
-    return all_charts._replace(builds=all_charts.match_names(names))
+    return all_charts._replace(builds=all_charts.select_builds_by_name(names))
 
 
 def open_revision(since: str) -> tuple["Revision", list[Finding]]:
@@ -181,7 +181,7 @@ class ChartInput(NamedTuple):
             transforms = baseline_file.add_stored_baseline(values_files, self.adjustments.load())
             loaded = self.inputs.load_inputs(expected=require_values)
             options = Options(selection=build_file.selection, transforms=transforms, **fields)
-            return loaded, options.with_candidates(*TargetFinder(build_file).inspect_files(self.inputs.files))
+            return loaded, options.with_target_candidates(*TargetFinder(build_file).inspect_files(self.inputs.files))
         build = resolve_single_chart(build_file, self.chart_name, self.inputs, self.adjustments, output)
         return build.load_values(ValuesFiles(DiskFiles())), build.make_options(build_file.selection)
 

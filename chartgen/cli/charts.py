@@ -13,7 +13,7 @@ from chartgen.cli.chart_options import ChartSelection
 from chartgen.cli.command import format_command_line
 from chartgen.cli.exit_codes import get_exit_code
 from chartgen.cli.output import Output, format_chart_counts, format_table
-from chartgen.cli.target import print_next_step, report_fleet_targets
+from chartgen.cli.target import print_chart_targets, print_next_step
 from chartgen.findings import Finding
 from chartgen.project import FILE, BuildFile, fleet
 from chartgen.project.batch import BuildResult
@@ -46,11 +46,11 @@ def check_charts(charts: ProjectCharts, output: Output) -> tuple[list[Finding], 
             results.append(result)
             advance()
     return attach_fallback_locations(
-        (*_list_findings_requiring_charts(charts), *fleet.merge_findings(results)), [FILE]
+        (*_escalate_empty_chart_list(charts), *fleet.merge_findings(results)), [FILE]
     ), results
 
 
-def _list_findings_requiring_charts(charts: ProjectCharts) -> list[Finding]:
+def _escalate_empty_chart_list(charts: ProjectCharts) -> list[Finding]:
     """Return the findings about chartgen.yaml, treating an empty chart list as an error instead of a warning."""
     return [
         replace(finding, weight="refused") if finding.code == "nothing-checked" else finding
@@ -81,7 +81,7 @@ def build_and_report_charts(
     output.warn(findings)
     if output.format == "text":
         rows = [_format_chart_row(chart) for chart in summaries if chart.published.written or output.verbose]
-        report_fleet_targets({chart.name: chart.target for chart in summaries}, output)
+        print_chart_targets({chart.name: chart.target for chart in summaries}, output)
         if rows and not output.quiet:
             output.write(format_table(("chart", "version", "result"), rows) + "\n")
             if len(summaries) == 1:
@@ -128,7 +128,7 @@ def report_staleness(charts: ProjectCharts, output: Output, fail_on: str) -> int
         for comparison in fleet.compare_all_charts(charts):
             comparisons.append(comparison)
             advance()
-    return print_stale_charts(comparisons, _list_findings_requiring_charts(charts), output, fail_on)
+    return print_stale_charts(comparisons, _escalate_empty_chart_list(charts), output, fail_on)
 
 
 def print_stale_charts(

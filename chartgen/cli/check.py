@@ -117,9 +117,9 @@ def check(
             groups = [inputs._replace(files=(*inputs.files, file)) for file in subjects.files] if paths else [inputs]
             for group in groups:
                 candidates = tuple(finder.inspect_files(group.files))
-                file_findings = _check_inputs(group, options.with_candidates(*candidates), output)
+                file_findings = _check_inputs(group, options.with_target_candidates(*candidates), output)
                 is_compiled = any(candidate.consul for candidate in candidates)
-                findings += file_findings if is_compiled else _adapt_to_deployments(file_findings, subjects)
+                findings += file_findings if is_compiled else _adapt_hints_to_deployments(file_findings, subjects)
             deployment_findings, entries, unknown_count = _check_deployments(subjects, inputs, options, output)
     findings += deployment_findings
     output.write_check_report(findings, entries)
@@ -128,7 +128,7 @@ def check(
     return USAGE_ERROR if subjects.is_empty else get_exit_code(findings, fail_level)
 
 
-def _adapt_to_deployments(findings: list[Finding], subjects: check_paths.CheckSubjects) -> list[Finding]:
+def _adapt_hints_to_deployments(findings: list[Finding], subjects: check_paths.CheckSubjects) -> list[Finding]:
     """If deployments were found, replace hints about building with a hint to pass --chart-version."""
     if not subjects.deployments:
         return findings

@@ -101,7 +101,7 @@ def comment_on_github(
     code, text = _run_diff(values, arguments, diff_arguments, partial(github.fetch_base_commit, base, head))
     if not text:
         return code
-    github.append_to_summary(text)
+    github.append_to_job_summary(text)
     try:
         github.publish_comment(number, text, key=[values, *arguments, *diff_arguments])
     except github.GitHubApiError as error:
@@ -128,7 +128,7 @@ def run_on_gitlab(fail_on: str, values: str, diff_arguments: list[str], argument
     if base:
         fetch_base = partial(_fetch_exact_base, base)
     elif branch and default_branch and branch != default_branch:
-        fetch_base = partial(_fetch_branch_base, default_branch)
+        fetch_base = partial(_fetch_branch_and_merge_base, default_branch)
     else:
         return check_code
     diff_code, text = _run_diff(values, arguments, diff_arguments, fetch_base)
@@ -143,7 +143,7 @@ def _fetch_exact_base(commit: str) -> str:
     return f"{commit}.."
 
 
-def _fetch_branch_base(branch: str) -> str:
+def _fetch_branch_and_merge_base(branch: str) -> str:
     """Fetch a branch and its merge base with HEAD, and return the ID of the branch's newest commit."""
     commit = git.fetch_branch(branch)
     git.fetch_merge_base(commit)

@@ -98,7 +98,7 @@ def diff(
       chartgen diff --changed-since origin/main
       chartgen diff --changed-since origin/main -f base.yaml production.yaml
     """
-    with _comment_on_errors(output):
+    with _write_comment_on_rejection(output):
         build_file = common.read_build_file(ignore=ignore)
         if changed_since is not None and old is None:
             if inputs != ValuesArguments():
@@ -120,7 +120,9 @@ def diff(
         else:
             old, new = _resolve_state_arguments(old, new, inputs, has_revision=changed_since is not None)
             options = Options(**compiling._asdict(), selection=build_file.selection, transforms=adjustments.load())
-            options = options.with_candidates(target_flags, *_iter_target_candidates(old, new, inputs, build_file))
+            options = options.with_target_candidates(
+                target_flags, *_iter_target_candidates(old, new, inputs, build_file)
+            )
             if changed_since is not None:
                 old_state, new_state, gaps = diff_changed_file.read_states_since_revision(
                     new, changed_since, inputs, adjustments, options
@@ -142,7 +144,7 @@ def diff(
     if gaps:
         return FINDINGS
     if output.format == "text" and (stops := result.upgrade_path):
-        _print_first_upgrade_step(stops, new_state, output)
+        _print_first_upgrade_command(stops, new_state, output)
     elif (
         output.format == "text"
         and old_state.kind == "manifests"
@@ -152,13 +154,13 @@ def diff(
         _print_helm_command(result, old_state, new_state, target, output)
     return (
         FINDINGS
-        if gate.is_fail_level_reached(fail_on, result.consequence, is_changed=gate.has_changes(result))
+        if gate.is_fail_level_reached(fail_on, result.consequence, is_changed=gate.has_stored_changes(result))
         else SUCCESS
     )
 
 
 @contextmanager
-def _comment_on_errors(output: Output) -> Iterator[None]:
+def _write_comment_on_rejection(output: Output) -> Iterator[None]:
     """With --format markdown, write the findings of `Rejected` as the pull request comment, and re-raise."""
     try:
         yield
@@ -232,7 +234,7 @@ def _load_chart_states(builds: Sequence[Build], selection: Selection) -> tuple[R
     return charts.load_chart_state(archive, new.target, with_causes=True), new
 
 
-def _print_first_upgrade_step(stops: Sequence[str], new: ReleaseState, output: Output) -> None:
+def _print_first_upgrade_command(stops: Sequence[str], new: ReleaseState, output: Output) -> None:
     """Print the `diff` command for the first Consul version on an upgrade path, if chartgen can build it."""
     name = ".".join(stops[0].split(".")[:2])
     if new.kind == "values" and name in consul_versions.load_supported_versions():
@@ -253,7 +255,7 @@ def _print_helm_command(
         return
     action: Action = "upgrade" if running.objects else "install"
     step = NextStep(action, target, has_install_values="--late" in chart.flag_arguments)
-    note = "" if result.is_simple or not running.objects else "complete the pre-upgrade steps first"
+    note = "" if result.is_routine_upgrade or not running.objects else "complete the pre-upgrade steps first"
     print_next_step(step, chart.name, output, note)
 
 

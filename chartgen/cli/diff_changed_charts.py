@@ -13,7 +13,7 @@ from chartgen.cli.build_file import apply_command_line_options, load_project_cha
 from chartgen.cli.chart_options import ChartSelection, is_project_run
 from chartgen.cli.exit_codes import FINDINGS, SUCCESS
 from chartgen.cli.output import Output
-from chartgen.cli.target import report_fleet_targets
+from chartgen.cli.target import print_chart_targets
 from chartgen.compiler.selection import Selection
 from chartgen.diff import gate, groups, upgrade
 from chartgen.diff.difference import UpgradeDiff
@@ -59,7 +59,7 @@ def compare_changed_charts(
     charts += [ChartChange(old.name, "removed", "loses-data") for old in changes.removed if old.name in selected_names]
     findings = [*warnings, *current.findings, *comparer.list_errors()]
     _print_chart_changes(charts, findings, since, output)
-    report_fleet_targets(comparer.targets, output)
+    print_chart_targets(comparer.targets, output)
 
     if has_errors(current.findings) or any(chart.what == "wrong" for chart in charts):
         return FINDINGS
@@ -118,7 +118,7 @@ class _RevisionComparer:
             return ChartChange(build.name, "unknown")
         changes = diff.compare_objects(old_state, new_state, new_state.target)
         difference = upgrade.assess_upgrade(changes, old_state, new_state)
-        chart = groups.summarize_chart(build.name, difference, groups.list_changed_values(new_state, old_state))
+        chart = groups.summarize_chart_change(build.name, difference, groups.list_changed_values(new_state, old_state))
         chart = chart._replace(details=self._format_details(difference))
         return chart if old.name == build.name else chart._replace(what="new", is_changed=True, old_name=old.name)
 
@@ -128,7 +128,7 @@ class _RevisionComparer:
         old = apply_command_line_options(old)._replace(consul=old.consul, candidates=())
         old = self._revision_targets.prepare_old_build(old, new)
         flags = (candidate for candidate in new.candidates if candidate.origin is TargetOrigin.FLAG)
-        old = old.with_candidates(*(TargetCandidate(TargetOrigin.DEFAULT, consul=flag.consul) for flag in flags))
+        old = old.with_target_candidates(*(TargetCandidate(TargetOrigin.DEFAULT, consul=flag.consul) for flag in flags))
         paths = [path for path in (old.digests, *old.patches, old.baseline) if path]
         old_paths = {path: None if self._revision.is_unversioned(path) else path for path in paths}
         with self._revision.check_out(old_paths) if paths else nullcontext():

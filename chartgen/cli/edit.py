@@ -119,7 +119,7 @@ def fix(
       chartgen fix .
       chartgen fix --unsafe-fixes values.yaml
     """
-    search = _find_edited_deployments(files)
+    search = _find_deployments_using_files(files)
     paths = _find_editable_files(
         files, search, output, skip_others=skip_others, only_diff=only_diff, edits_deployments=True
     )
@@ -162,7 +162,7 @@ def migrate(
       chartgen migrate --from 0.49.8 values.yaml
       chartgen migrate --from 1.4.10 -f base.yaml production.yaml
     """
-    search = _find_edited_deployments(files)
+    search = _find_deployments_using_files(files)
     paths = _find_editable_files(
         files, search, output, skip_others=skip_others, only_diff=only_diff and not search.deployments
     )
@@ -214,7 +214,7 @@ def tidy(
       chartgen tidy -f base.yaml production.yaml
     """
     sources = load_values_files(below)
-    search = _find_edited_deployments(files)
+    search = _find_deployments_using_files(files)
     paths = _find_editable_files(files, search, output, skip_others=skip_others, only_diff=only_diff)
     context = EditContext(paths, (), _read_build_file_or_defaults(output), since, search.deployments)
 
@@ -270,7 +270,7 @@ def _fix_in_context(
         return fix_text(text, file, others=others, since=since, set_elsewhere=overrides, releases=releases)
 
 
-def _find_edited_deployments(files: Sequence[str]) -> DeploymentSearch:
+def _find_deployments_using_files(files: Sequence[str]) -> DeploymentSearch:
     """Find the deployments that use `files`. Raise UsageError if `-` is combined with other files."""
     if "-" in files and len(files) > 1:
         raise click.UsageError("- (standard input) cannot be combined with other files.")
@@ -349,7 +349,7 @@ def _edit_files(
         prefix = f"{file}: " if len(paths) > 1 else ""
         for finding in fixed:
             output.info(f"{prefix}{'would fix' if only_diff else 'fixed'}: {_describe_applied_fix(finding)}")
-        output.warn([finding for finding in remaining if not _is_pin_too_old(finding)])
+        output.warn([finding for finding in remaining if not _is_pinned_chart_error(finding)])
         all_fixed += fixed
         all_remaining += [finding for finding in remaining if finding.code not in (fixes.UNSAFE_FIX, "upgrade-step")]
     if earlier or len(paths) > len(unreadable):
@@ -359,13 +359,13 @@ def _edit_files(
             else f"{len(all_fixed)} fixed, {len(all_remaining)} remaining"
         )
     # last, so that it is not lost among the notes
-    output.warn([*dict.fromkeys(filter(_is_pin_too_old, all_remaining))])
+    output.warn([*dict.fromkeys(filter(_is_pinned_chart_error, all_remaining))])
     if unreadable:
         raise Rejected(unreadable)
     return int(has_errors(all_remaining) or (only_diff and bool(all_fixed)))
 
 
-def _is_pin_too_old(finding: Finding) -> bool:
+def _is_pinned_chart_error(finding: Finding) -> bool:
     return finding.code == NEEDS_NEWER_CHART and finding.severity == "error"
 
 

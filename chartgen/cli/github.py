@@ -42,7 +42,7 @@ def print_annotation(level: str, message: str) -> None:
     print(f"::{level} title=chartgen::{replace_nonprintable(' '.join(message.split())).replace('%', '%25')}")
 
 
-def append_to_summary(text: str) -> None:
+def append_to_job_summary(text: str) -> None:
     """Add Markdown to the job summary."""
     if path := os.environ.get("GITHUB_STEP_SUMMARY"):
         with Path(path).open("a", encoding="utf-8") as summary:

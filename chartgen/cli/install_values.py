@@ -51,14 +51,14 @@ def _read_install_values(path: str, *, is_gate: bool) -> Mapping[str, Any]:
 
 def require_install_values(old: ReleaseState, new: ReleaseState) -> None:
     """Raise `Rejected` if the running release may have install-time values and none were passed."""
-    if keys := _list_unknown_keys(old, new):
+    if keys := _list_unknown_install_keys(old, new):
         message = f"cannot compare: the release's install-time values are unknown ({', '.join(keys)})"
         raise Rejected([Finding("cannot-compare", message, hint=_format_install_values_hint(new))])
 
 
 def check_install_values(old: ReleaseState, new: ReleaseState) -> list[Finding]:
     """Return a warning if the comparison used the defaults because the release's install-time values are unknown."""
-    keys = _list_unknown_keys(old, new)
+    keys = _list_unknown_install_keys(old, new)
     if not keys:
         return []
     message = (
@@ -68,7 +68,7 @@ def check_install_values(old: ReleaseState, new: ReleaseState) -> list[Finding]:
     return [Finding("install-values-not-compared", message, hint=_format_install_values_hint(new))]
 
 
-def _list_unknown_keys(old: ReleaseState, new: ReleaseState) -> list[str]:
+def _list_unknown_install_keys(old: ReleaseState, new: ReleaseState) -> list[str]:
     """Return the install-time keys whose values in the running release are unknown."""
     # `chart.tgz,values.yaml` has the values already
     has_own_values = new.kind == "chart" and not charts.is_chart_path(new.name)

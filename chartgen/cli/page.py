@@ -44,7 +44,7 @@ def page(
       chartgen page -f values.yaml --format svg --output-file consul.svg
     """
     loaded, options = chart_input.read(output, require_values=True, ignore=ignore, **compiling._asdict())
-    options = options.with_candidates(target_flags, *(diff.find_state_targets(old) if old is not None else ()))
+    options = options.with_target_candidates(target_flags, *(diff.find_state_targets(old) if old is not None else ()))
     target = options.resolve_target(loaded.sources)
     name = chart_input.chart_name or ", ".join(chart_input.inputs.files) or options.name
     new = diff.compile_values_state(name, loaded, options, target)

@@ -55,7 +55,7 @@ def render(
       chartgen render --chart consul-production
     """
     loaded, options = chart_input.read(output, require_values=True, **compiling._asdict())
-    chart = pipeline.compile_sources(loaded, options.with_candidates(target_flags))
+    chart = pipeline.compile_sources(loaded, options.with_target_candidates(target_flags))
     release, namespace = chart.target.release, chart.target.namespace
     name_limit = chart.release_name
     if name_limit is not None and not name_limit.fits(release):

@@ -69,7 +69,7 @@ def runbook(
     if build is None and len(previous) == 1:
         options = previous[0].inherit_flags(options)
     baseline = baseline_file.add_stored_baseline(chart_input.inputs.files, options.transforms)
-    target = options._replace(transforms=baseline).with_candidates(target_flags).resolve_target(loaded.sources)
+    target = options._replace(transforms=baseline).with_target_candidates(target_flags).resolve_target(loaded.sources)
     checked = pipeline.run_pipeline(loaded, options)
     if has_errors(checked.findings):
         # the release runs with these values already, so they are checked as with --lenient
@@ -122,11 +122,11 @@ def _list_build_arguments(chart_input: ChartInput, build: Build | None, options:
         ]
     images = options.transforms.images if options.transforms is not None else None
     pairs = [
-        *(("-f", _replace_pipe(file)) for file in files),
+        *(("-f", _replace_pipe_with_placeholder(file)) for file in files),
         *((f"--{kind}", _replace_pipe_in_assignment(text) if kind == "set-file" else text) for kind, text in flags),
         ("--mirror", images.mirror if images is not None else None),
-        ("--digests", adjustments.digests and _replace_pipe(adjustments.digests)),
-        *(("--patches", _replace_pipe(file)) for file in adjustments.patches),
+        ("--digests", adjustments.digests and _replace_pipe_with_placeholder(adjustments.digests)),
+        *(("--patches", _replace_pipe_with_placeholder(file)) for file in adjustments.patches),
         ("--baseline", baseline),
         ("--kube-version", options.kube_version),
         *(("--late", key) for key in sorted(set(options.late))),
@@ -137,10 +137,10 @@ def _list_build_arguments(chart_input: ChartInput, build: Build | None, options:
     return [*words, *(() if options.strict else ("--lenient",)), "--consul", consul]
 
 
-def _replace_pipe(path: str) -> str:
+def _replace_pipe_with_placeholder(path: str) -> str:
     """Return a placeholder if `path` is a pipe, which cannot be read twice, and otherwise `path`."""
     return runbooks.PIPE_PLACEHOLDER if is_pipe(path) else path
 
 
 def _replace_pipe_in_assignment(assignment: str) -> str:
-    return re.sub(r"(?<==)[^,=]+", lambda path: _replace_pipe(path[0]), assignment)
+    return re.sub(r"(?<==)[^,=]+", lambda path: _replace_pipe_with_placeholder(path[0]), assignment)

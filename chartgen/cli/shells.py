@@ -24,7 +24,7 @@ def _read_script(shell: ShellComplete) -> str:
     return (_SCRIPTS / f"chartgen.{shell.name}").read_text(encoding="utf-8")
 
 
-class _Bash(ShellComplete):
+class _BashCompletion(ShellComplete):
     """Bash completion, based on the command line that the script passes in COMP_LINE."""
 
     name = "bash"
@@ -39,15 +39,15 @@ class _Bash(ShellComplete):
         return f"{item.type},{item.value}"
 
 
-class _Zsh(ZshComplete):
+class _ZshCompletion(ZshComplete):
     source = _read_script
 
 
-class _Fish(FishComplete):
+class _FishCompletion(FishComplete):
     source = _read_script
 
 
-class _Powershell(ShellComplete):
+class _PowerShellCompletion(ShellComplete):
     """PowerShell completion, based on its argument completer for native commands."""
 
     name = "powershell"
@@ -64,7 +64,7 @@ class _Powershell(ShellComplete):
         return f"{item.type}\t{item.value}\t{item.help or item.value}"
 
 
-SHELLS = {"bash": _Bash, "zsh": _Zsh, "fish": _Fish, "powershell": _Powershell}
+SHELLS = {"bash": _BashCompletion, "zsh": _ZshCompletion, "fish": _FishCompletion, "powershell": _PowerShellCompletion}
 
 
 def register_completion_classes() -> None:

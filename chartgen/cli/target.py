@@ -11,7 +11,7 @@ from chartgen.target.text import describe_newer_consul, describe_placeholders, d
 _MAX_NAMES = 3
 
 
-def report_target(target: Target, output: Output) -> None:
+def print_target(target: Target, output: Output) -> None:
     """Print the target fields that no flag set, and a note if the user could move to a newer Consul version."""
     # a chart does not depend on its release name and namespace, so their defaults are not used
     parts: list[TargetField] = ["consul"]
@@ -22,10 +22,10 @@ def report_target(target: Target, output: Output) -> None:
         output.info(newer)
 
 
-def report_fleet_targets(targets: Mapping[str, Target], output: Output) -> None:
+def print_chart_targets(targets: Mapping[str, Target], output: Output) -> None:
     """Print the inferred Consul version of each chart, grouping charts with the same version and reason."""
     if len(targets) == 1:
-        report_target(next(iter(targets.values())), output)
+        print_target(next(iter(targets.values())), output)
         return
     names_by_text: dict[str, list[str]] = {}
     for name, target in targets.items():

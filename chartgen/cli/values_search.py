@@ -183,7 +183,12 @@ def _classify_file(
     ownership = classify.classify_file(file, data, root, text=text, listed=is_listed, chosen=chosen)
     if include_probable and ownership.verdict == "uncertain" and classify.is_likely_consul_file(file, data, root):
         return FileClassification("ours")
-    if include_probable and ownership.verdict != "none" and not error_code and classify.find_outer_key(data):
+    if (
+        include_probable
+        and ownership.verdict != "none"
+        and not error_code
+        and classify.find_intermediate_chart_key(data)
+    ):
         return FileClassification("ours")
     has_known_section = not schema.load_defaults().keys().isdisjoint(data)
     if include_probable and ownership.verdict == "other" and has_known_section:

@@ -10,7 +10,7 @@ from chartgen.compiler.options import Options
 from chartgen.discovery.deployment import Deployment, Layer, Unknown
 from chartgen.discovery.layers import build_unknown_layer
 from chartgen.findings import Finding, Span, format_path
-from chartgen.findings.caveats import adapt_to_deployment
+from chartgen.findings.caveats import adapt_caveat_to_deployment
 from chartgen.schema.chart_pin import resolve_pin
 from chartgen.secrets.findings import redact_findings
 from chartgen.secrets.search import Secret
@@ -39,7 +39,7 @@ def check_deployment(deployment: Deployment, options: Options) -> DeploymentResu
         LoadedValues(tuple(sources), read_findings, unknown_paths), _add_deployment_target(options, deployment)
     )
     findings = [
-        _add_fallback_location(adapt_to_deployment(finding), deployment)
+        _add_fallback_location(adapt_caveat_to_deployment(finding), deployment)
         for finding in unknown_values.select_certain_findings(checked, unknown_paths)
     ]
     if options.chart_version is None and deployment.chart_version is None:
@@ -65,7 +65,7 @@ def _add_deployment_target(options: Options, deployment: Deployment) -> Options:
         # without a version, Helm installs the latest chart
         version, span = deployment.chart_version or "*", deployment.chart_version_span or deployment.span
         options = options._replace(chart_version=version, chart_version_span=span)
-    return options.with_candidates(candidate)
+    return options.with_target_candidates(candidate)
 
 
 def _adjust_unpinned_findings(findings: Iterable[Finding], *, is_unknown: bool) -> Iterator[Finding]:

@@ -47,7 +47,7 @@ class Options(NamedTuple):
     # where a deployment pins that version
     chart_version_span: Span | None = None
 
-    def with_candidates(self, *candidates: TargetCandidate) -> "Options":
+    def with_target_candidates(self, *candidates: TargetCandidate) -> "Options":
         """Return a copy with `candidates` added to the target candidates."""
         return self._replace(candidates=(*self.candidates, *candidates))
 

@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 from chartgen import schema, values
 from chartgen.chart import Chart, install_time
 from chartgen.diff import probe_render
-from chartgen.diff.probe_render import ProbeRender
+from chartgen.diff.probe_render import TrialRender
 from chartgen.diff.recompile import IMAGE_FLAGS
 from chartgen.diff.state import ReleaseState
 from chartgen.findings import KeyPath
@@ -126,7 +126,7 @@ def _run_trial_renders(old: ReleaseState, new: ReleaseState, target: Target) -> 
     if new.flags is None or new.values is None:
         return _TrialResults()
     version, old_version = (state.flag_arguments.get(_KUBE_VERSION) for state in (new, old))
-    new_trial = probe_render.render_probe(new.values, target, version)
+    new_trial = probe_render.render_trial(new.values, target, version)
     if new_trial is None:
         return _TrialResults()
     documents: Mapping[ObjectIdentity, Document] = {}
@@ -135,7 +135,7 @@ def _run_trial_renders(old: ReleaseState, new: ReleaseState, target: Target) -> 
         old_version = version
         paths = [*tree.collect_leaves(values.merge_sources(new.sources))]
     else:
-        old_trial = probe_render.render_probe(old.values, target, old_version)
+        old_trial = probe_render.render_trial(old.values, target, old_version)
         if old_trial is None:
             return _TrialResults()
         documents = {**old_trial.documents, **new_trial.documents}
@@ -152,7 +152,7 @@ def _run_trial_renders(old: ReleaseState, new: ReleaseState, target: Target) -> 
     effects = {
         cause: _diff_trials(new_trial, trial)
         for cause, variant, variant_version in variants
-        if (trial := probe_render.render_probe(variant, target, variant_version)) is not None
+        if (trial := probe_render.render_trial(variant, target, variant_version)) is not None
     }
     return _TrialResults(effects, changed_values, documents)
 
@@ -170,7 +170,7 @@ def _create_values_view(effective: Mapping[str, Any]) -> Section:
     return schema.create_values_view(schema.fill_removed_defaults(effective))
 
 
-def _diff_trials(before: ProbeRender, after: ProbeRender) -> dict[ObjectIdentity, Sequence[KeyPath]]:
+def _diff_trials(before: TrialRender, after: TrialRender) -> dict[ObjectIdentity, Sequence[KeyPath]]:
     """Map each object that differs between two trial renders to its changed paths."""
     changed: dict[ObjectIdentity, Sequence[KeyPath]] = {}
     for key, documents in before.find_changed_documents(after).items():

@@ -34,10 +34,13 @@ def format_diff_comment(difference: UpgradeDiff, *, spelling: bool = False, find
     """
     result, *notes = summarize_diff(difference, spelling=spelling)
     title = f"### {_escape_comment_text(difference.old)} → {_escape_comment_text(difference.new)}"
-    head = [title, "", *format_problem_lines(findings), f"**{result}**", *map(escape_sentence, notes), ""]
+    head = [title, "", *format_problem_lines(findings), f"**{result}**", *map(escape_markdown_sentence, notes), ""]
     for advice in sort_by_severity(difference.advice):
         label = advice.label or CONSEQUENCE_LABELS[advice.consequence]
-        head += [f"**Consul, {escape_sentence(advice.about)}: {label}.** {escape_sentence(advice.reason)}", ""]
+        head += [
+            f"**Consul, {escape_markdown_sentence(advice.about)}: {label}.** {escape_markdown_sentence(advice.reason)}",
+            "",
+        ]
         head += [line for number, step in enumerate(advice.steps, 1) for line in _format_step(number, step)]
         head += ["", f"<sub>{advice.source}</sub>", ""]
     impacts = sort_by_severity(difference.select_visible_impacts(spelling=spelling))
@@ -77,13 +80,13 @@ def format_problem_lines(findings: Sequence[Finding]) -> list[str]:
             f"{format_code_span(str(span))}: " for span in finding.spans[:1] if not span.source.startswith("--")
         )
         sentence = finding.message + (f"; {finding.hint}" if finding.hint else "")
-        lines.append(f"- **{finding.severity}**: {location}{escape_sentence(sentence)}")
+        lines.append(f"- **{finding.severity}**: {location}{escape_markdown_sentence(sentence)}")
     if len(problems) > _MAX_PROBLEMS:
         lines.append(f"- and {len(problems) - _MAX_PROBLEMS} more")
     return [*lines, ""] if lines else []
 
 
-def escape_sentence(text: str) -> str:
+def escape_markdown_sentence(text: str) -> str:
     """Escape a sentence for Markdown. Code spans are kept; other markup and @mentions are disabled."""
     pieces = _CODE_SPAN.split(truncate_with_ellipsis(text, _MAX_SENTENCE_LENGTH).replace("\n", " "))
     # a code span that touches the previous one would merge with it, and expose its content
@@ -95,7 +98,7 @@ def escape_sentence(text: str) -> str:
 
 def escape_table_cell(text: str) -> str:
     """Escape a sentence for a table cell, where even code must not contain a bare `|`."""
-    return re.sub(r"(?<!\\)\|", r"\\|", escape_sentence(text))
+    return re.sub(r"(?<!\\)\|", r"\\|", escape_markdown_sentence(text))
 
 
 def truncate_with_ellipsis(text: str, length: int) -> str:
@@ -112,10 +115,10 @@ def _escape_comment_text(text: str) -> str:
 
 def _format_step(number: int, step: Step) -> Iterator[str]:
     """Yield a step as a list item, with its commands in a code block and its edits in a nested list."""
-    yield f"{number}. {escape_sentence(step.text)}"
+    yield f"{number}. {escape_markdown_sentence(step.text)}"
     details = [
         *(format_code_block(step.commands, "sh") if step.commands else ()),
-        *(f"- {escape_sentence(str(edit))}" for edit in step.edits),
+        *(f"- {escape_markdown_sentence(str(edit))}" for edit in step.edits),
     ]
     yield from (" " * len(f"{number}. ") + line for line in details)
 
@@ -148,7 +151,9 @@ def _format_impact_details(impact: Impact, spelling: bool) -> str:
     workarounds: list[str] = []
     for effect in impact.effects:
         if effect.workaround:
-            workarounds.append(f"{escape_sentence(effect.reason)}. Workaround: {escape_sentence(effect.workaround)}.\n")
+            workarounds.append(
+                f"{escape_markdown_sentence(effect.reason)}. Workaround: {escape_markdown_sentence(effect.workaround)}.\n"
+            )
             workarounds += [*format_code_block(effect.commands, "sh"), ""] if effect.commands else []
     body: list[str] = []
     for field in change.fields:

@@ -78,7 +78,7 @@ class UpgradeDiff:
         return tuple(step.consul for advice in self.advice for step in advice.steps if step.consul)
 
     @property
-    def is_simple(self) -> bool:
+    def is_routine_upgrade(self) -> bool:
         """Whether the upgrade has no advice and needs no major version bump."""
         return not self.advice and self.bump != "major"
 

@@ -18,7 +18,7 @@ LENIENT_HINT = "if the official chart was installed with the old values, pass --
 _NO_CONTENT = re.compile(r"(#.*|---|\.\.\.|null|~)?")
 
 
-def has_changes(difference: UpgradeDiff) -> bool:
+def has_stored_changes(difference: UpgradeDiff) -> bool:
     """Return whether the upgrade changes any object as stored by the API server."""
     return any(impact.change.weight != "stored" for impact in difference.impacts)
 

@@ -55,11 +55,11 @@ class ChartChange(NamedTuple):
         return self.verdict or _OUTCOMES[self.what]
 
 
-def summarize_chart(name: str, difference: UpgradeDiff, changed_values: tuple[str, ...]) -> ChartChange:
+def summarize_chart_change(name: str, difference: UpgradeDiff, changed_values: tuple[str, ...]) -> ChartChange:
     """Summarize a chart's diff for the table of changed charts."""
     label, harm = CONSEQUENCE_LABELS[difference.consequence], difference.harm_reason
     verdict, version = f"{label}: {harm}" if harm else label, difference.bump or "unchanged"
-    is_changed = gate.has_changes(difference)
+    is_changed = gate.has_stored_changes(difference)
     return ChartChange(name, "changed", difference.consequence, is_changed, verdict, version, changed_values)
 
 

@@ -19,13 +19,13 @@ from chartgen.target import Target
 from chartgen.values.access_tracking import InvalidValueError
 
 
-class ProbeRender(NamedTuple):
+class TrialRender(NamedTuple):
     """The documents of a trial render, by object identity, and the evaluator for their placeholders."""
 
     documents: Mapping[ObjectIdentity, Document]
     evaluate: ExpressionEvaluator
 
-    def find_changed_documents(self, other: "ProbeRender") -> dict[ObjectIdentity, list[Document]]:
+    def find_changed_documents(self, other: "TrialRender") -> dict[ObjectIdentity, list[Document]]:
         """Map each object that differs between two renders to its documents: two if it is in both renders, else one."""
         keys = self.documents.keys() | other.documents.keys()
         documents_by_key = {
@@ -34,9 +34,9 @@ class ProbeRender(NamedTuple):
         return {key: pair for key, pair in documents_by_key.items() if len(pair) == 1 or pair[0].data != pair[1].data}
 
 
-def render_probe(
+def render_trial(
     effective: Mapping[str, Any], target: Target, version: str | None = None, only: str = ""
-) -> ProbeRender | None:
+) -> TrialRender | None:
     """Render the effective values, or return None if rendering fails.
 
     `version` is the Kubernetes version. `only` limits rendering to files whose names contain that string.
@@ -51,7 +51,7 @@ def render_probe(
     answer = install_time.make_install_evaluator(
         effective, target.release, target.namespace, upgrade=True, chart=names.CHART_NAME, version="0.1.0"
     )
-    return ProbeRender({resolve_identity(document, answer): document for document in documents}, answer)
+    return TrialRender({resolve_identity(document, answer): document for document in documents}, answer)
 
 
 def resolve_identity(document: Document, answer: ExpressionEvaluator) -> ObjectIdentity:

@@ -8,7 +8,7 @@ from chartgen import values
 from chartgen.discovery import classify
 from chartgen.discovery.compiled_charts import is_compiled_by_chartgen
 from chartgen.discovery.deployment import Layer
-from chartgen.discovery.documents import Document
+from chartgen.discovery.documents import AssembledDocument
 from chartgen.discovery.repository import Repository, get_directory
 from chartgen.discovery.segments import TextFile
 from chartgen.findings import Span
@@ -64,7 +64,7 @@ def identify_local_chart(repository: Repository, directory: str) -> ChartIdentit
         return None
     if is_compiled_by_chartgen(text):
         return ChartIdentity("compiled")
-    document = Document(name, TextFile(name, text).make_segments())
+    document = AssembledDocument(name, TextFile(name, text).make_segments())
     metadata = document.data if isinstance(document.data, Mapping) else {}
     if "consul" not in str(metadata.get("name")) or "bitnami" in text.lower() or _has_consul_dependency(metadata):
         return ChartIdentity("other")

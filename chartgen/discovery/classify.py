@@ -167,7 +167,7 @@ def _is_named_for_other_chart(name: str) -> bool:
     return "consul" not in name and not set(re.split(r"[^a-z]+", name)).isdisjoint(_OTHER_CHARTS["names"])
 
 
-def find_outer_key(data: Mapping[str, Any]) -> str | None:
+def find_intermediate_chart_key(data: Mapping[str, Any]) -> str | None:
     """Return `platform` if the Consul values are nested two levels deep, as in `platform.consul`; otherwise None."""
     sections = [
         key for key, value in data.items() if isinstance(value, Mapping) and _is_consul_subchart(value.get("consul"))

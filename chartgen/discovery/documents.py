@@ -14,7 +14,7 @@ from chartgen.values.yaml_reader import YamlReader
 from chartgen.values.yaml_text import YamlText
 
 
-class Document:
+class AssembledDocument:
     """A YAML document assembled from text segments, some of which cannot be evaluated statically.
 
     Spans point to each segment's source file.
@@ -91,12 +91,12 @@ class Document:
         return span is not None and span.column - is_item <= indent
 
 
-def parse_documents(name: str, segments: Iterable[Segment]) -> list[Document]:
+def parse_documents(name: str, segments: Iterable[Segment]) -> list[AssembledDocument]:
     """Parse each document of a YAML stream on its own, so that an invalid document does not hide the others."""
     stream = AssembledText(segments)
     starts = [match.start() for match in re.finditer(r"(?m)^---(?=\s|$)", stream.text)]
     ranges = pairwise(dict.fromkeys([0, *starts, len(stream.text)]))
-    documents = [Document(name, stream.slice(start, end)) for start, end in ranges]
+    documents = [AssembledDocument(name, stream.slice(start, end)) for start, end in ranges]
     return [document for document in documents if document.data is not None or not document.is_valid]
 
 

@@ -22,9 +22,9 @@ _VALUES_KEY = r".*values.*\.ya?ml"
 _RENDER = "helm template RELEASE consul --repo https://helm.releases.hashicorp.com --version CHART_VERSION"
 
 
-def reject_installers(name: str, objects: Sequence[Mapping[str, Any]]) -> None:
+def reject_deployment_objects(name: str, objects: Sequence[Mapping[str, Any]]) -> None:
     """Raise `Rejected` if a file contains a deployment tool's objects and no object rendered by the Consul chart."""
-    installer = next(filter(_is_installer, objects), None)
+    installer = next(filter(_is_deployment_object, objects), None)
     if installer is not None and not any(map(_is_rendered_by_chart, objects)):
         raise Rejected([report_deployment_file(name, f"{installer['kind']}/{installer['metadata']['name']}")])
 
@@ -46,7 +46,7 @@ def suggest_rendered_manifests() -> Hint:
     )
 
 
-def _is_installer(data: Mapping[str, Any]) -> bool:
+def _is_deployment_object(data: Mapping[str, Any]) -> bool:
     """Return whether an object installs a Helm chart, or is a ConfigMap or Secret that holds a values file."""
     if data["kind"] not in ("ConfigMap", "Secret"):
         return data["kind"] in INSTALLER_KINDS

@@ -8,7 +8,7 @@ from dataclasses import replace
 from typing import Any, Literal, NamedTuple
 
 from chartgen.discovery.deployment import Layer, Unknown
-from chartgen.discovery.documents import Document
+from chartgen.discovery.documents import AssembledDocument
 from chartgen.discovery.repository import Repository
 from chartgen.discovery.segments import AssembledText, Segment
 from chartgen.findings import Finding, KeyPath, Rejected, Span, has_errors
@@ -59,10 +59,10 @@ def read_file_layer(repository: Repository, name: str | None, reference: Span, *
 
 def parse_text_layer(name: str, segments: Iterable[Segment]) -> Layer:
     """Parse YAML text that is embedded in or expanded from the file `name`, such as a heredoc or a template."""
-    return extract_layer(Document(name, segments), ())
+    return extract_layer(AssembledDocument(name, segments), ())
 
 
-def extract_layer(document: Document, path: KeyPath) -> Layer:
+def extract_layer(document: AssembledDocument, path: KeyPath) -> Layer:
     """Return the map at a path of a document as a layer. A missing or null value gives an empty layer."""
     span, data = document.get_span(path), tree.get_value(document.data, path)
     unknown_segment = next((segment for segment in document.text.segments if segment.text is None), None)
@@ -89,7 +89,7 @@ def extract_layer(document: Document, path: KeyPath) -> Layer:
     )
 
 
-def _select_findings(document: Document, path: KeyPath) -> Sequence[Finding]:
+def _select_findings(document: AssembledDocument, path: KeyPath) -> Sequence[Finding]:
     """Return the parse findings that are located in the value at `path`."""
     if not path or not document.is_valid or not document.findings:
         return document.findings
@@ -102,7 +102,7 @@ def _select_findings(document: Document, path: KeyPath) -> Sequence[Finding]:
     ]
 
 
-def _locate_value(document: Document, path: KeyPath, value: Any) -> LocatedValue:
+def _locate_value(document: AssembledDocument, path: KeyPath, value: Any) -> LocatedValue:
     """Convert the value at a path of a document to a `LocatedValue`, recursively."""
     key_span = document.get_span(path)
     span, unknown = document.value_spans.get(path, key_span), document.text.find_unknown(value)

@@ -10,7 +10,7 @@ from chartgen.discovery.charts import ChartIdentity
 from chartgen.discovery.deployment import Deployment, Layer
 from chartgen.discovery.layers import read_file_layer
 from chartgen.discovery.repository import Repository
-from chartgen.discovery.yaml_nodes import Node, read_node
+from chartgen.discovery.yaml_nodes import YamlCursor, read_node
 from chartgen.findings import KeyPath, Span
 from chartgen.values import tree
 
@@ -46,7 +46,7 @@ class _Dependency(NamedTuple):
     # the subchart's key in the parent's values: its alias or name
     key: str
     # the `dependencies` entry, or the parent's `name` for an undeclared subchart
-    entry: Node
+    entry: YamlCursor
     # None if the subchart is not in the repository
     directory: str | None
 
@@ -85,7 +85,7 @@ def find_chart_uses(
         if _is_dependency_enabled(dependency.entry, layers):
             uses += _find_dependency_uses(repository, dependency, layers, (*parents, directory), len(dependencies) > 1)
     for use in uses:
-        own_paths = _find_template_paths(repository, directory, use.prefix)
+        own_paths = _collect_paths_read_by_templates(repository, directory, use.prefix)
         own_layers = subchart_values.remove_custom_keys(use.layers, own_paths, use.identity.version)
         yield use._replace(layers=own_layers, files=use.files | {metadata, defaults})
 
@@ -134,17 +134,17 @@ def _iter_dependencies(repository: Repository, directory: str) -> Iterator[_Depe
             yield _Dependency(name, metadata.get("name"), path)
 
 
-def _identify_dependency(entry: Node) -> ChartIdentity:
+def _identify_dependency(entry: YamlCursor) -> ChartIdentity:
     identity = charts.identify_remote_chart(entry.get("name").text or "", entry.get("repository").text)
     version = entry.get("version")
     return identity._replace(version=charts.normalize_version(version.text), version_span=version.value_span)
 
 
-def _list_conditions(entry: Node) -> list[KeyPath]:
+def _list_conditions(entry: YamlCursor) -> list[KeyPath]:
     return [tuple(path.strip().split(".")) for path in (entry.get("condition").text or "").split(",")]
 
 
-def _is_dependency_enabled(entry: Node, layers: Sequence[Layer]) -> bool:
+def _is_dependency_enabled(entry: YamlCursor, layers: Sequence[Layer]) -> bool:
     """Return whether a dependency's `condition` and `tags` enable it. An unknown value counts as true."""
 
     def look_up_value(path: KeyPath) -> Any:
@@ -160,7 +160,7 @@ def _is_dependency_enabled(entry: Node, layers: Sequence[Layer]) -> bool:
     return conditions[0] if conditions else True in tags or False not in tags
 
 
-def _find_template_paths(repository: Repository, directory: str, prefix: tuple[str, ...]) -> set[KeyPath]:
+def _collect_paths_read_by_templates(repository: Repository, directory: str, prefix: tuple[str, ...]) -> set[KeyPath]:
     """Return the key paths under `prefix` or `global` that the templates in a chart directory read."""
     pattern = rf"\.Values(?:{re.escape('.'.join(('', *prefix)))}|(?=\.global\.))\.([\w.]+)"
     texts = (repository.read_text(name) or "" for name in repository.list_directory(f"{directory}/templates"))

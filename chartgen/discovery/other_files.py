@@ -42,7 +42,7 @@ def summarize_wrong_file(
             *(_report_parent_chart((key,), user[key], user.get("global"), file) for key in subchart_keys),
             *other_findings,
         ]
-    if outer_key := classify.find_outer_key(user):
+    if outer_key := classify.find_intermediate_chart_key(user):
         return [_report_parent_chart((outer_key, "consul"), user[outer_key]["consul"], user.get("global"), file)]
     unknown_keys = [
         str(finding.path[0]) for finding in findings if finding.code == "unknown-key" and len(finding.path) == 1
@@ -66,7 +66,9 @@ def _detect_kustomization(user: Mapping[str, Any], name: str) -> Finding | None:
         return None
     code = "object-as-values" if "kind" in user and "apiVersion" in user else "file-without-values"
     path = ("helmCharts" if "helmCharts" in user else next(iter(user)),)
-    return Finding(code, "this is a kustomization, not a values file", path=path, hint=_suggest_deployment(name))
+    return Finding(
+        code, "this is a kustomization, not a values file", path=path, hint=_suggest_command_for_deployment_file(name)
+    )
 
 
 def _is_kustomization(data: Mapping[str, Any], name: str) -> bool:
@@ -75,7 +77,7 @@ def _is_kustomization(data: Mapping[str, Any], name: str) -> bool:
     return is_named or "helmCharts" in data or str(data.get("apiVersion")).startswith("kustomize.config.k8s.io/")
 
 
-def _suggest_deployment(name: str) -> Hint:
+def _suggest_command_for_deployment_file(name: str) -> Hint:
     """Return the hint for a deployment tool's file that was passed as a values file."""
     if running_command.get_command_name() in ("check", *_EDITING_COMMANDS):
         return suggest_command("chartgen check .", "list and check the repository's releases of the Consul chart: ")
@@ -92,7 +94,7 @@ def _detect_non_values_file(user: Mapping[str, Any], name: str) -> Finding | Non
     if kind and "apiVersion" in user:
         message, hint = (
             f"this is a Kubernetes object ({kind}), not a values file",
-            _suggest_deployment(name) if kind in installers.INSTALLER_KINDS else Hint(),
+            _suggest_command_for_deployment_file(name) if kind in installers.INSTALLER_KINDS else Hint(),
         )
         return Finding("object-as-values", message, path=("kind",), found=kind, hint=hint)
     if isinstance(user.get("sops"), Mapping) and "mac" in user["sops"]:
@@ -103,7 +105,7 @@ def _detect_non_values_file(user: Mapping[str, Any], name: str) -> Finding | Non
         if key in user and not user.keys() & schema.load_defaults().keys():
             message, hint = f"this is {row['description']}, not a values file", row["hint"]
             if not hint:
-                hint = _suggest_deployment(name)
+                hint = _suggest_command_for_deployment_file(name)
             elif (command := running_command.get_command_name()) in _EDITING_COMMANDS:
                 directory = shlex.quote(PurePath(name).parent.as_posix())
                 hint = suggest_command(f"chartgen {command} {directory}", "pass values files or their directory: ")

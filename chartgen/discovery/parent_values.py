@@ -21,7 +21,7 @@ def split_by_subchart(loaded: LoadedValues) -> list[LoadedValues]:
     precedence.
     """
     subchart_keys = find_subchart_keys(loaded.sources)
-    if not subchart_keys and (outer_key := _find_outer_key(loaded.sources)):
+    if not subchart_keys and (outer_key := _find_common_intermediate_chart_key(loaded.sources)):
         return [loaded._replace(sources=_extract_nested_sources(loaded.sources, outer_key))]
     return [
         loaded._replace(sources=_extract_subchart_sources(loaded.sources, key, subchart_keys)) for key in subchart_keys
@@ -43,8 +43,8 @@ def find_subchart_keys(sources: Sequence[Source]) -> tuple[str, ...]:
     return tuple(subchart_keys)
 
 
-def _find_outer_key(sources: Sequence[Source]) -> str | None:
-    keys = {classify.find_outer_key(source.data) for source in sources if source.data and not source.edits}
+def _find_common_intermediate_chart_key(sources: Sequence[Source]) -> str | None:
+    keys = {classify.find_intermediate_chart_key(source.data) for source in sources if source.data and not source.edits}
     return keys.pop() if len(keys) == 1 else None
 
 

@@ -38,7 +38,11 @@ READERS: tuple[Reader, ...] = (
 def discover_deployments(repository: Repository) -> Discovery:
     """Return the Consul deployments that any supported tool declares in a repository, sorted by location."""
     results = list(_run_readers(repository))
-    deployments = [_attach_lines(repository, deployment) for result in results for deployment in result.deployments]
+    deployments = [
+        _attach_files_and_source_lines(repository, deployment)
+        for result in results
+        for deployment in result.deployments
+    ]
     deployments = [
         deployment for deployment in deployments if not _is_installed_by_other_deployment(deployment, deployments)
     ]
@@ -74,7 +78,7 @@ def _is_installed_by_other_deployment(deployment: Deployment, deployments: list[
     )
 
 
-def _attach_lines(repository: Repository, deployment: Deployment) -> Deployment:
+def _attach_files_and_source_lines(repository: Repository, deployment: Deployment) -> Deployment:
     """Return a deployment with all its files listed, and with source lines attached to its embedded layers.
 
     Ignore comments are read from these lines.

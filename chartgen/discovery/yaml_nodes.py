@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from typing import Any, NamedTuple
 
 from chartgen.discovery.deployment import Layer
-from chartgen.discovery.documents import Document
+from chartgen.discovery.documents import AssembledDocument
 from chartgen.discovery.layers import LocatedValue, build_data_layer, extract_layer, parse_text_layer
 from chartgen.discovery.repository import Repository
 from chartgen.discovery.segments import Segment, TextFile
@@ -25,24 +25,24 @@ class _Scalar(NamedTuple):
 
 
 @dataclass(frozen=True)
-class Node:
+class YamlCursor:
     """A cursor to one value in a YAML document, which may have been patched."""
 
-    document: Document
+    document: AssembledDocument
     path: KeyPath = ()
     # the value after a patch or substitution; None if the document's value is unchanged
-    replacement: "dict[str, Node] | list[Node] | _Scalar | None" = None
+    replacement: "dict[str, YamlCursor] | list[YamlCursor] | _Scalar | None" = None
     # where the key is written, if that is not beside the value
     key_span: Span | None = None
 
-    def get(self, *keys: str) -> "Node":
+    def get(self, *keys: str) -> "YamlCursor":
         """Return the node at nested keys. If a key is missing, the node's value is None."""
         node = self
         for key in keys:
             if node.replacement is None:
-                node = Node(node.document, (*node.path, key))
+                node = YamlCursor(node.document, (*node.path, key))
             else:
-                node = node.entries.get(key) or Node(node.document, (*node.path, _MISSING_KEY))
+                node = node.entries.get(key) or YamlCursor(node.document, (*node.path, _MISSING_KEY))
         return node
 
     @property
@@ -57,20 +57,20 @@ class Node:
         return self.value is not None
 
     @property
-    def entries(self) -> dict[str, "Node"]:
+    def entries(self) -> dict[str, "YamlCursor"]:
         """The entries of a map; empty for any other value."""
         if isinstance(self.replacement, dict):
             return self.replacement
         keys = self.value if isinstance(self.value, Mapping) else ()
-        return {key: Node(self.document, (*self.path, key)) for key in keys}
+        return {key: YamlCursor(self.document, (*self.path, key)) for key in keys}
 
     @property
-    def items(self) -> list["Node"]:
+    def items(self) -> list["YamlCursor"]:
         """The items of a list; empty for any other value."""
         if isinstance(self.replacement, list):
             return self.replacement
         count = len(self.value) if isinstance(self.value, list) else 0
-        return [Node(self.document, (*self.path, index)) for index in range(count)]
+        return [YamlCursor(self.document, (*self.path, index)) for index in range(count)]
 
     @property
     def unknown(self) -> Segment | None:
@@ -116,15 +116,15 @@ class Node:
             return self.replacement.segments[0].span
         return self.document.value_spans.get(self.path) or self.span
 
-    def with_children(self, children: "dict[str, Node] | list[Node]") -> "Node":
+    def with_children(self, children: "dict[str, YamlCursor] | list[YamlCursor]") -> "YamlCursor":
         return replace(self, replacement=children)
 
-    def with_scalar(self, segments: list[Segment], value: Any = None) -> "Node":
+    def with_scalar(self, segments: list[Segment], value: Any = None) -> "YamlCursor":
         """Return a copy of the node that holds `value`, or the joined text of `segments` if `value` is None."""
         text = "".join(segment.text or "" for segment in segments)
         return replace(self, replacement=_Scalar(text if value is None else value, tuple(segments)))
 
-    def rewrite_strings(self, marker: str, rewrite: Callable[["Node"], "Node"]) -> "Node":
+    def rewrite_strings(self, marker: str, rewrite: Callable[["YamlCursor"], "YamlCursor"]) -> "YamlCursor":
         """Return the node with `rewrite` applied to each string in it that contains `marker`."""
         if isinstance(self.value, str):
             return rewrite(self) if marker in self.value else self
@@ -132,16 +132,16 @@ class Node:
         items = [item.rewrite_strings(marker, rewrite) for item in self.items]
         return self if (entries, items) == (self.entries, self.items) else self.with_children(entries or items)
 
-    def walk(self) -> Iterator["Node"]:
+    def walk(self) -> Iterator["YamlCursor"]:
         """Yield the node and its descendants."""
         yield self
         for child in (*self.entries.values(), *self.items):
             yield from child.walk()
 
 
-def read_node(repository: Repository, name: str) -> Node:
+def read_node(repository: Repository, name: str) -> YamlCursor:
     """Return the root node of a single-document YAML file. Its value is None if the file is missing or invalid."""
-    return Node(Document(name, read_segments(repository, name)))
+    return YamlCursor(AssembledDocument(name, read_segments(repository, name)))
 
 
 def read_segments(repository: Repository, name: str) -> list[Segment]:
@@ -149,12 +149,12 @@ def read_segments(repository: Repository, name: str) -> list[Segment]:
     return TextFile(name, repository.read_text(name) or "").make_segments()
 
 
-def get_first_set(*nodes: Node) -> Node:
+def get_first_nonempty_node(*nodes: YamlCursor) -> YamlCursor:
     """Return the first node that is neither null nor an empty string, or else the last node."""
     return next((node for node in nodes if node.value not in (None, "")), nodes[-1])
 
 
-def build_node_layers(node: Node) -> list[Layer]:
+def build_node_layers(node: YamlCursor) -> list[Layer]:
     """Convert a map of values or a YAML string to layers. A patched map yields one layer per source file."""
     if isinstance(node.value, str):
         return [parse_text_layer(node.document.name, node.segments)]
@@ -164,14 +164,16 @@ def build_node_layers(node: Node) -> list[Layer]:
     return [build_data_layer(name, _to_located_value(node, name)) for name in names]
 
 
-def _to_located_value(node: Node, name: str | None) -> LocatedValue:
+def _to_located_value(node: YamlCursor, name: str | None) -> LocatedValue:
     """Convert a node to a `LocatedValue`, keeping only the entries written in file `name` unless it is None."""
     if node.unknown:
         return LocatedValue(None, node.unknown.span, node.span, node.unknown.reason)
     value = node.value
     if isinstance(value, Mapping):
         value = {
-            key: _to_located_value(entry, name) for key, entry in node.entries.items() if _is_written_in(entry, name)
+            key: _to_located_value(entry, name)
+            for key, entry in node.entries.items()
+            if _has_values_from_file(entry, name)
         }
     elif isinstance(value, list):
         value = [_to_located_value(item, None) for item in node.items]
@@ -179,7 +181,7 @@ def _to_located_value(node: Node, name: str | None) -> LocatedValue:
     return LocatedValue(value, node.value_span, node.span, next(reasons, ""))
 
 
-def _is_written_in(node: Node, name: str | None) -> bool:
+def _has_values_from_file(node: YamlCursor, name: str | None) -> bool:
     if name is not None and node.entries:
-        return any(_is_written_in(entry, name) for entry in node.entries.values())
+        return any(_has_values_from_file(entry, name) for entry in node.entries.values())
     return name in (None, node.document.name)

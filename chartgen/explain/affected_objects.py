@@ -21,11 +21,11 @@ def find_affected_objects(path: KeyPath, effective: dict[str, Any]) -> list[tupl
     This includes objects that a different value would add or remove. For a section, return the objects that read any of
     its values. `effective` must be valid. The Helm release is named RELEASE.
     """
-    before = probe_render.render_probe(effective, PLACEHOLDER_TARGET)
+    before = probe_render.render_trial(effective, PLACEHOLDER_TARGET)
     if before is None:
         return []
     renders = [
-        probe_render.render_probe(tree.replace_value(effective, path, value), PLACEHOLDER_TARGET)
+        probe_render.render_trial(tree.replace_value(effective, path, value), PLACEHOLDER_TARGET)
         for value in iter_alternative_values(effective, path)
     ]
     charts = [chart for chart in renders if chart is not None]

@@ -157,13 +157,13 @@ def _report_unknown_field(field: str, document: Document, path: KeyPath) -> Find
 
 def _iter_affecting_paths(document: Document, path: KeyPath, effective: Mapping[str, Any]) -> Iterator[KeyPath]:
     """Yield the path of each value whose change would alter the field or remove the object."""
-    before = probe_render.render_probe(effective, affected_objects.PLACEHOLDER_TARGET, only=document.template)
+    before = probe_render.render_trial(effective, affected_objects.PLACEHOLDER_TARGET, only=document.template)
     if before is None:
         return
     key = probe_render.resolve_identity(document, before.evaluate)
     for read in sorted(document.reads):
         for alternative in affected_objects.iter_alternative_values(effective, read):
-            after = probe_render.render_probe(
+            after = probe_render.render_trial(
                 tree.replace_value(effective, read, alternative),
                 affected_objects.PLACEHOLDER_TARGET,
                 only=document.template,

@@ -59,7 +59,7 @@ def warn_of_disruption(hint: Hint, key: str) -> Hint:
     return _append_sentence(hint, f"Changing {key} can disrupt a running cluster; {_RUN_DIFF}")
 
 
-def adapt_to_deployment(finding: Finding) -> Finding:
+def adapt_caveat_to_deployment(finding: Finding) -> Finding:
     """Reword the disruption caveat for values in a deployment, whose files `chartgen diff` cannot read."""
     if not isinstance(finding.hint, Hint) or _RUN_DIFF not in finding.hint:
         return finding

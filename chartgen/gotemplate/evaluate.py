@@ -110,7 +110,9 @@ class Evaluator:
                 case go.JumpNode():
                     raise NotEvaluableError("break and continue are not implemented")
                 case go.IncludeNode():
-                    self.pieces.append(OutputFragment(self._get_named_output(node.name), node.at, is_literal=False))
+                    self.pieces.append(
+                        OutputFragment(self._get_named_template_output(node.name), node.at, is_literal=False)
+                    )
 
     def _evaluate_action(self, node: go.ActionNode, dot: Any) -> None:
         """Evaluate an action and append its output to `pieces`."""
@@ -134,7 +136,7 @@ class Evaluator:
         else:
             self.evaluate_nodes(node.else_body, dot)
 
-    def _get_named_output(self, name: str) -> str:
+    def _get_named_template_output(self, name: str) -> str:
         """Return the output of one of the chart's named templates."""
         if name not in self.named_templates:
             raise NotEvaluableError(f"the output of the named template {name} is unknown")
@@ -173,7 +175,7 @@ class Evaluator:
         if call.name == "include" and len(arguments) == 2:
             if not isinstance(arguments[0], str):
                 raise HelmExecutionError("the first argument of include must be a template name", call.at)
-            return self._get_named_output(arguments[0])
+            return self._get_named_template_output(arguments[0])
         return functions.call_function(call.name, arguments, call.at)
 
     def _evaluate_and_or(

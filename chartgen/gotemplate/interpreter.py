@@ -74,7 +74,7 @@ class _ChartInterpreter(Evaluator):
     def _render_named_template(self, name: str, dot: Any) -> str:
         if name in self.defined and name not in self.named_templates:
             return self._render_nodes(self.defined[name], dot)
-        return self._get_named_output(name)
+        return self._get_named_template_output(name)
 
     def evaluate_nodes(self, nodes: Sequence[go.Node], dot: Any) -> None:
         self._enforce_work_limits(steps=1 + len(nodes))

@@ -12,7 +12,7 @@ from typing import Any
 
 from chartgen import bundle
 from chartgen.impact.normalize import list_child_maps, normalize_object
-from chartgen.impact.servers import Objects, find_main_container, find_vault_secret, find_workload, iter_config_files
+from chartgen.impact.servers import Objects, find_consul_container, find_vault_secret, find_workload, iter_config_files
 from chartgen.kubernetes.accessors import get_map
 from chartgen.kubernetes.pod_template import get_pod_spec
 
@@ -65,7 +65,7 @@ def _merge_agent_options(options: Iterator[_Option]) -> FlatOptions:
 def _iter_agent_options(workload: Mapping[str, Any], objects: Objects) -> Iterator[_Option]:
     """Yield an agent's options from its configuration files, flags, Vault secrets and certificate volumes."""
     pod = get_pod_spec(workload)
-    container = find_main_container(pod)
+    container = find_consul_container(pod)
     for _, configuration in iter_config_files(pod, objects):
         yield from _flatten_options(configuration)
     environment = _read_container_environment(container)

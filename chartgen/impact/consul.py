@@ -12,7 +12,7 @@ from chartgen.impact.advice_table import create_advice
 from chartgen.impact.migrations import check_acl_change, check_gossip_change, check_tls_change
 from chartgen.impact.object_diff import Change, get_identity
 from chartgen.impact.option_changes import check_option_changes
-from chartgen.impact.servers import NAMESPACE_FLAGS, Objects, Servers, read_namespace_flags, read_servers
+from chartgen.impact.servers import NAMESPACE_FLAGS, Objects, Servers, read_injector_namespace_flags, read_servers
 from chartgen.impact.steps import Advice
 from chartgen.impact.upgrade_path import check_version_change
 from chartgen.kubernetes.accessors import get_map
@@ -34,7 +34,7 @@ def advise_on_consul_changes(changes: Sequence[Change]) -> tuple[Advice, ...]:
     new_servers = read_servers(new)
     all_advice = [
         *(_check_server_changes(running, new_servers) if running is not None else ()),
-        *_check_mesh_namespaces(read_namespace_flags(old), read_namespace_flags(new)),
+        *_check_mesh_namespaces(read_injector_namespace_flags(old), read_injector_namespace_flags(new)),
     ]
     # servers that are removed or renamed take their options with them
     if running is None or (new_servers is not None and new_servers.name == running.name):
@@ -86,7 +86,7 @@ def _check_domain(old: Servers, new: Servers) -> Iterator[Advice]:
     old_domain, new_domain = (side.configuration.get("domain") for side in (old, new))
     if not old_domain or not new_domain or old_domain == new_domain:
         return
-    if old.agents[0].rpc_tls.get("verify_server_hostname") and not old.is_only_agent:
+    if old.agents[0].rpc_tls.get("verify_server_hostname") and not old.is_single_agent_cluster:
         yield create_advice("domain-with-tls", old, old=old_domain, new=new_domain)
         return
     domain = create_advice("domain", old, old=old_domain, new=new_domain)

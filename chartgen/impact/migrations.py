@@ -105,13 +105,13 @@ def _check_encryption(
     if {*before} == {*after}:
         return
     migration = _Migration(name, old, new)
-    if not new.is_only_agent and not _can_communicate(after, after):
+    if not new.is_single_agent_cluster and not _can_communicate(after, after):
         yield create_advice("agents-disagree", feature=migration.definition["about"])
         return
     first, last = max(product(before, after), key=lambda pair: abs(pair[0].level - pair[1].level))
     if first.level != last.level:
         yield migration.create_migration_advice(
-            first.level, last.level, is_safe=old.is_only_agent or _can_communicate(before, after)
+            first.level, last.level, is_safe=old.is_single_agent_cluster or _can_communicate(before, after)
         )
 
 

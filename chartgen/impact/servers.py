@@ -72,7 +72,7 @@ class Servers(NamedTuple):
         return self.agents[0].configuration
 
     @property
-    def is_only_agent(self) -> bool:
+    def is_single_agent_cluster(self) -> bool:
         """Whether a single server is the whole cluster, so that old and new agents never run side by side."""
         return self.replicas <= 1 and self.features.isdisjoint({"clients", "federation"})
 
@@ -100,7 +100,7 @@ def read_servers(objects: Objects) -> Servers | None:
         name=name,
         namespace=str(get_map(data, "metadata").get("namespace") or ""),
         replicas=replicas if isinstance(replicas, int) else 1,
-        image=str(find_main_container(pod).get("image", "")),
+        image=str(find_consul_container(pod).get("image", "")),
         ca_source=json.dumps(ca_source, sort_keys=True) if ca_source else "",
         storage=str(tree.get_value(pvc_template, ("spec", "resources", "requests", "storage")) or ""),
         storage_class=str(get_map(pvc_template, "spec").get("storageClassName") or ""),
@@ -118,7 +118,7 @@ def _detect_features(statefulset: Mapping[str, Any], agents: Sequence[AgentGroup
         str(volume.get("name")): get_map(volume, "secret").get("secretName")
         for volume in list_child_maps(pod, "volumes")
     }
-    version = parse_consul_version(str(find_main_container(pod).get("image", "")))
+    version = parse_consul_version(str(find_consul_container(pod).get("image", "")))
     features = {
         "acls": get_map(configuration, "acl").get("enabled"),
         "clients": len(agents) > 1,
@@ -134,7 +134,7 @@ def _detect_features(statefulset: Mapping[str, Any], agents: Sequence[AgentGroup
     return frozenset(name for name, is_present in features.items() if is_present)
 
 
-def read_namespace_flags(objects: Objects) -> dict[str, str] | None:
+def read_injector_namespace_flags(objects: Objects) -> dict[str, str] | None:
     """Return the injector's namespace and partition flags, or None if there is no injector."""
     data = find_workload(objects, "Deployment", "connect-injector")
     if data is None:
@@ -153,7 +153,7 @@ def find_workload(objects: Objects, kind: str, component: str) -> Mapping[str, A
     return None
 
 
-def find_main_container(pod: Mapping[str, Any]) -> Mapping[str, Any]:
+def find_consul_container(pod: Mapping[str, Any]) -> Mapping[str, Any]:
     """Return the first container with "consul" in its name, or an empty map."""
     return next(
         (container for container in list_child_maps(pod, "containers") if "consul" in str(container.get("name"))), {}
@@ -163,7 +163,7 @@ def find_main_container(pod: Mapping[str, Any]) -> Mapping[str, Any]:
 def _read_agent_group(role: str, workload: Mapping[str, Any], objects: Objects) -> AgentGroup:
     """Read the configuration of a workload's agents: files in ConfigMaps, overridden by command-line options."""
     pod = get_pod_spec(workload)
-    agent = find_main_container(pod)
+    agent = find_consul_container(pod)
     configuration: dict[str, Any] = {}
     extra_config: Mapping[str, Any] = {}
     for file, options in iter_config_files(pod, objects):

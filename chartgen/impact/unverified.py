@@ -10,7 +10,7 @@ from chartgen.impact.advice_table import create_advice
 from chartgen.impact.normalize import list_child_maps, normalize_object
 from chartgen.impact.object_diff import Change
 from chartgen.impact.safe_changes import list_unverified_changes
-from chartgen.impact.servers import find_main_container, find_workload
+from chartgen.impact.servers import find_consul_container, find_workload
 from chartgen.impact.steps import Advice
 from chartgen.kubernetes.accessors import as_map, get_map
 from chartgen.kubernetes.pod_template import get_pod_spec
@@ -59,7 +59,7 @@ def _collect_storage_fields(statefulset: Mapping[str, Any]) -> dict[str, Any]:
     spec, pod = get_map(statefulset, "spec"), get_pod_spec(statefulset)
     claims = {get_map(claim, "metadata").get("name") for claim in list_child_maps(spec, "volumeClaimTemplates")}
     volumes = {volume.get("name"): volume for volume in list_child_maps(pod, "volumes")}
-    agent = find_main_container(pod)
+    agent = find_consul_container(pod)
     fields: dict[str, Any] = {"spec.ordinals": get_map(spec, "ordinals").get("start") or 0}
     for container in (*list_child_maps(pod, "initContainers"), *list_child_maps(pod, "containers")):
         prefix = f"containers[{container.get('name')}]"

@@ -282,17 +282,19 @@ def _map_config_references(workload: Mapping[str, Any]) -> dict[str, bool]:
     mounts = [mount for container in containers for mount in list_child_maps(container, "volumeMounts")]
     variables = [[container.get("env"), container.get("envFrom")] for container in containers]
     sees_updates = {
-        f"{kind}/{name}": False for kind in CONFIG_REFERENCE_FIELDS for name in find_referenced_names(variables, kind)
+        f"{kind}/{name}": False
+        for kind in CONFIG_REFERENCE_FIELDS
+        for name in find_referenced_config_names(variables, kind)
     }
     volumes = {str(volume.get("name")): volume for volume in list_child_maps(spec, "volumes")}
     for mount, kind in product(mounts, CONFIG_REFERENCE_FIELDS):
-        for name in find_referenced_names(volumes.get(str(mount.get("name"))), kind):
+        for name in find_referenced_config_names(volumes.get(str(mount.get("name"))), kind):
             title = f"{kind}/{name}"
             sees_updates[title] = sees_updates.get(title, False) or not mount.get("subPath")
     return sees_updates
 
 
-def find_referenced_names(node: Any, kind: str) -> set[str]:
+def find_referenced_config_names(node: Any, kind: str) -> set[str]:
     """Return the names of all ConfigMaps or all Secrets, depending on `kind`, referenced under `node`."""
     return {
         str(reference.get("name") or reference.get("secretName"))

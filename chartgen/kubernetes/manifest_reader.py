@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping
 from itertools import islice
 from typing import Any
 
-from chartgen.discovery.installers import reject_installers
+from chartgen.discovery.installers import reject_deployment_objects
 from chartgen.findings import Finding, Rejected, Span, has_errors
 from chartgen.kubernetes.accessors import get_map
 from chartgen.values.files import detect_encoding
@@ -39,7 +39,7 @@ def parse_if_manifests(name: str, data: bytes) -> list[Mapping[str, Any]]:
     """
     text = data.decode(detect_encoding(data), errors="replace").removeprefix("\ufeff")
     objects = parse_manifests(name, text) if _is_likely_manifest(text) else []
-    reject_installers(name, objects)
+    reject_deployment_objects(name, objects)
     return objects
 
 

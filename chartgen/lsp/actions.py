@@ -37,8 +37,8 @@ def list_code_actions(
         for finding in analysis.findings:
             spans = [span for part in (finding, *finding.parts) for span in part.spans]
             if any(_is_in_range(analysis, span, selection) for span in spans):
-                actions += _make_fix_actions(analysis, finding)
-                actions += _make_ignore_action(analysis, finding, analyze)
+                actions += _iter_fix_actions(analysis, finding)
+                actions += _iter_ignore_actions(analysis, finding, analyze)
     # clients ask on every cursor move, and fixing a whole deployment is too slow for that
     is_wanted = bool(only or actions) or analysis.deployments is None
     if is_wanted and _is_kind_requested(FIX_ALL, only) and (edit := make_fix_all_edit(analysis, analyze)) is not None:
@@ -58,7 +58,7 @@ def _is_in_range(analysis: DocumentAnalysis, span: Span, selection: lsp.Range) -
     return selection.start.line <= line <= selection.end.line
 
 
-def _make_fix_actions(analysis: DocumentAnalysis, finding: Finding) -> Iterator[lsp.CodeAction]:
+def _iter_fix_actions(analysis: DocumentAnalysis, finding: Finding) -> Iterator[lsp.CodeAction]:
     """Yield a quick fix for each fix of a finding. An unsafe fix shows its risk in the title and is never preferred."""
     fixes = fix.list_fixes([finding])
     for candidate, new_text, risk in _iter_fix_edits(analysis, finding):
@@ -121,7 +121,7 @@ def _make_workspace_edit(analysis: DocumentAnalysis, new_text: str) -> lsp.Works
     return lsp.WorkspaceEdit(changes={analysis.text.uri: changes}) if changes else None
 
 
-def _make_ignore_action(analysis: DocumentAnalysis, finding: Finding, analyze: Analyzer) -> Iterator[lsp.CodeAction]:
+def _iter_ignore_actions(analysis: DocumentAnalysis, finding: Finding, analyze: Analyzer) -> Iterator[lsp.CodeAction]:
     """Yield an action that adds an ignore comment, unless no comment can suppress the finding."""
     if (
         finding.weight in ("refused", "note")

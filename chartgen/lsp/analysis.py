@@ -141,13 +141,13 @@ def _build_options(context: ProjectContext, settings: ClientSettings) -> Options
     return Options(
         strict=settings.strict and not lenient,
         consul=settings.consul,
-        candidates=_inspect_target(context),
+        candidates=_find_target_candidates(context),
         kube_version=settings.kube_version or _find_common_value([build.kube_version for build in context.builds]),
         selection=context.build_file.selection,
     )
 
 
-def _inspect_target(context: ProjectContext) -> tuple[TargetCandidate, ...]:
+def _find_target_candidates(context: ProjectContext) -> tuple[TargetCandidate, ...]:
     """Return the candidate Consul versions and other build targets from the build file and previously built charts."""
     finder = TargetFinder(context.build_file, str(context.directory))
     return tuple(finder.inspect_files([str(context.directory / context.name)]))

@@ -81,10 +81,10 @@ def find_definition(analysis: DocumentAnalysis, offset: int) -> list[lsp.Locatio
         on_line = [span for span in spans if (span.source, span.line) == (analysis.project.name, line)]
         if any(span.column <= column <= span.end_column for span in on_line):
             related += [span for span in spans if span not in on_line]
-    return [*diagnostics.convert_spans(analysis, related)] or _find_in_lower_layers(analysis, line, column)
+    return [*diagnostics.convert_spans(analysis, related)] or _find_overridden_value(analysis, line, column)
 
 
-def _find_in_lower_layers(analysis: DocumentAnalysis, line: int, column: int) -> list[lsp.Location]:
+def _find_overridden_value(analysis: DocumentAnalysis, line: int, column: int) -> list[lsp.Location]:
     """Return the location where a lower layer sets the value at a position."""
     if analysis.source is None or (match := hover.find_path_at(analysis.source, line, column)) is None:
         return []
@@ -105,7 +105,7 @@ def find_references(analysis: DocumentAnalysis, offset: int, *, include_declarat
             for occurrence in group
             if include_declaration or not occurrence.is_anchor
         ]
-    return _find_in_lower_layers(analysis, *analysis.text.to_line_and_column(offset))
+    return _find_overridden_value(analysis, *analysis.text.to_line_and_column(offset))
 
 
 def prepare_anchor_rename(analysis: DocumentAnalysis, offset: int) -> tuple[lsp.Range, str] | None:

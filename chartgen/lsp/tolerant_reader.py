@@ -78,7 +78,7 @@ def _parse_readable_lines(text: str, name: str, findings: tuple[Finding, ...]) -
     reported = tuple(by_location.values()) or findings
     unread = (
         path
-        for path in _find_unread_paths(reported, lines, blank, partial_source)
+        for path in _iter_unreadable_paths(reported, lines, blank, partial_source)
         if find_key_by_path(path) is not None
     )
     # a line without indentation may be the key of a section
@@ -244,7 +244,7 @@ def _report_syntax_error(lines: Sequence[str], start: int, stop: int, name: str)
     )
 
 
-def _find_unread_paths(
+def _iter_unreadable_paths(
     findings: Sequence[Finding], lines: Sequence[str], blank: set[int], partial_source: Source
 ) -> Iterator[KeyPath]:
     """Yield the paths of the unreadable values, as far as they can be inferred from the lines."""

@@ -97,7 +97,7 @@ def format_selector(selector: Mapping[str, Any]) -> str:
     return ", ".join(f"{key}={value}" for key, value in (distinctive or selector).items())
 
 
-def find_variables(text: Any) -> list[str]:
+def list_variable_references(text: Any) -> list[str]:
     """Return the names of the `$(NAME)` variables that Kubernetes expands in a string."""
     return [name for name in re.findall(_VARIABLE, text) if name] if isinstance(text, str) else []
 
@@ -108,12 +108,12 @@ def _find_undefined_variables(container: Mapping[str, Any]) -> Iterator[ObjectRe
         return
     defined: set[Any] = set()
     for variable in container.get("env") or ():
-        for name in find_variables(variable.get("value")):
+        for name in list_variable_references(variable.get("value")):
             if name not in defined:
                 yield ObjectReference(f"variable for {variable['name']}", name, is_object=False)
         defined.add(variable.get("name"))
     for text in (*(container.get("command") or ()), *(container.get("args") or ())):
-        for name in find_variables(text):
+        for name in list_variable_references(text):
             if name not in defined:
                 yield ObjectReference("variable", name, is_object=False)
 

@@ -164,7 +164,7 @@ def check_object_references(
         texts = [
             text for text in with_variables if pod.undefined_variables and any(chart.find_value_paths(text, document))
         ]
-        defined = {name for text in texts for name in reference_extraction.find_variables(text)}
+        defined = {name for text in texts for name in reference_extraction.list_variable_references(text)}
         missing += chart.find_dangling(
             document, [reference for reference in pod.undefined_variables if reference.name not in defined]
         )

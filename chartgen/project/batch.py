@@ -121,7 +121,7 @@ def check_build(build: Build, batch: Batch, files: ValuesFiles) -> BuildResult:
         return BuildResult(build, rejected.diagnostics)
 
 
-def compare_build(build: Build, batch: Batch, files: ValuesFiles) -> StalenessResult:
+def check_build_staleness(build: Build, batch: Batch, files: ValuesFiles) -> StalenessResult:
     """Compare a build with its published chart and return the result. Raise `OSError` if the chart is unreadable."""
     try:
         return stale.check_staleness(compile_chart(build, batch, files), build, batch.get_index(build.output))
@@ -138,7 +138,7 @@ def compile_chart(build: Build, batch: Batch, files: ValuesFiles) -> Chart:
     return pipeline.compile_sources(build.load_values(files), build.make_options(batch.selection))
 
 
-def compile_build(build: Build, batch: Batch, files: ValuesFiles) -> BuildResult:
+def compile_and_stage_build(build: Build, batch: Batch, files: ValuesFiles) -> BuildResult:
     """Compile a build, choose its chart version and stage it. Errors are returned in the result."""
     try:
         compiled = compile_chart(build, batch, files)
@@ -187,4 +187,4 @@ def stage_result(result: BuildResult, batch: Batch) -> BuildResult:
 
 def main() -> None:
     """Compile a pickled `Batch` from standard input and write the pickled results to standard output."""
-    sys.stdout.buffer.write(pickle.dumps(map_builds(compile_build, pickle.load(sys.stdin.buffer))))
+    sys.stdout.buffer.write(pickle.dumps(map_builds(compile_and_stage_build, pickle.load(sys.stdin.buffer))))

@@ -69,7 +69,7 @@ class Build(NamedTuple):
             TargetOrigin.BUILD_FILE, consul=self.consul, release=self.release, namespace=self.namespace
         )
 
-    def with_candidates(self, *candidates: TargetCandidate) -> "Build":
+    def with_target_candidates(self, *candidates: TargetCandidate) -> "Build":
         """Return a copy with `candidates` added to the target candidates."""
         return self._replace(candidates=(*self.candidates, *candidates))
 
@@ -78,7 +78,7 @@ class Build(NamedTuple):
         previous = index.with_entries(pulled).find_previous_entry(self.name, self.version)
         if previous is None:
             return self
-        return self.with_candidates(metadata.inspect_chart(previous, TargetOrigin.PREVIOUS_VERSION))
+        return self.with_target_candidates(metadata.inspect_chart(previous, TargetOrigin.PREVIOUS_VERSION))
 
     def make_options(self, selection: Selection) -> Options:
         """Return the compiler options. Raise `Rejected` on an invalid mirror, patch, digests file or baseline."""
@@ -150,6 +150,6 @@ class ProjectCharts(NamedTuple):
     selection: Selection = Selection()
     fail_on: str = "error"
 
-    def match_names(self, globs: Sequence[str]) -> tuple[Build, ...]:
+    def select_builds_by_name(self, globs: Sequence[str]) -> tuple[Build, ...]:
         """Return the builds whose names match any of the globs."""
         return tuple(build for build in self.builds if any(fnmatchcase(build.name, glob) for glob in globs))

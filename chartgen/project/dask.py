@@ -81,7 +81,7 @@ def run_batches(batches: Sequence[Batch], client: Client) -> Generator[BuildResu
             )
             return remote_future
         local_future: Future[bytes] = Future()
-        local_future.set_result(pickle.dumps(batch.map_builds(batch.compile_build, work)))
+        local_future.set_result(pickle.dumps(batch.map_builds(batch.compile_and_stage_build, work)))
         return local_future
 
     try:

@@ -51,7 +51,7 @@ def compare_all_charts(charts: ProjectCharts, *, workers: int | None = None) -> 
     Raise `OSError` if the published charts cannot be read.
     """
     template = Batch((), charts.selection, indexes=_read_indexes(charts.builds))
-    return _run_batches(batch.compare_build, _split_into_batches(charts.builds, template), workers)
+    return _run_batches(batch.check_build_staleness, _split_into_batches(charts.builds, template), workers)
 
 
 def build_all_charts(
@@ -153,7 +153,7 @@ def _compile_builds(
 ) -> Generator[BuildResult, None, None]:
     """Compile the builds in local processes or on the Dask `scheduler`, and return a generator of the results."""
     if scheduler is None:
-        return _run_batches(batch.compile_build, _split_into_batches(builds, template), workers)
+        return _run_batches(batch.compile_and_stage_build, _split_into_batches(builds, template), workers)
     try:
         from chartgen.project import dask
     except ImportError:

@@ -28,12 +28,12 @@ def run_git(*arguments: str) -> bytes:
     return result.stdout
 
 
-def run_and_read_line(*arguments: str) -> str:
+def read_git_line(*arguments: str) -> str:
     """Run a git command that prints one line, and return that line."""
     return os.fsdecode(run_git(*arguments)).rstrip("\n")
 
 
-def run_and_split_output(*arguments: str) -> list[str]:
+def read_git_fields(*arguments: str) -> list[str]:
     """Run a git command and split its output at NUL characters. `arguments` must include `-z`."""
     return [field for field in os.fsdecode(run_git(*arguments)).split("\0") if field]
 
@@ -52,21 +52,21 @@ def resolve_commit(revision: str) -> str:
     # outside a repository, git's own message is the better one
     run_git("rev-parse", "--git-dir")
     try:
-        return run_and_read_line("rev-parse", "--verify", "--end-of-options", f"{revision}^{{commit}}")
+        return read_git_line("rev-parse", "--verify", "--end-of-options", f"{revision}^{{commit}}")
     except GitError:
         raise GitError(f"git revision {revision} not found; in a shallow clone, fetch it first") from None
 
 
 def list_parent_commits(commit: str) -> list[str]:
     """Return the parents of a commit, including those that a shallow clone hides."""
-    header = run_and_read_line("cat-file", "commit", commit).partition("\n\n")[0]
+    header = read_git_line("cat-file", "commit", commit).partition("\n\n")[0]
     return [line.removeprefix("parent ") for line in header.splitlines() if line.startswith("parent ")]
 
 
 def find_merge_base(commit: str) -> str | None:
     """Return the merge base of `commit` and HEAD, or None if the clone's history does not contain it."""
     try:
-        return commit if commit in list_parent_commits("HEAD") else run_and_read_line("merge-base", commit, "HEAD")
+        return commit if commit in list_parent_commits("HEAD") else read_git_line("merge-base", commit, "HEAD")
     except GitError:
         return None
 
@@ -95,12 +95,12 @@ def find_old_path(commit: str, path: str) -> str | None:
     """
     renames = ("-z", "--name-status", "--find-renames", "--diff-filter=R", "--no-relative")
     # a rename and a rewrite in separate commits look like a new file when only the ends are compared
-    history = run_and_split_output(
+    history = read_git_fields(
         "log", "--format=", "--follow", *renames, f"{commit}..HEAD", "--", f":(top,literal){path}"
     )
     if history:
         return history[-2]
-    fields = run_and_split_output("diff", *renames, commit, "--")
+    fields = read_git_fields("diff", *renames, commit, "--")
     return dict(zip(fields[2::3], fields[1::3], strict=True)).get(path)
 
 
@@ -134,4 +134,4 @@ def _fetch_from_origin(*revisions: str, depth: str = "--depth=1") -> None:
 
 
 def _is_shallow_clone() -> bool:
-    return run_and_read_line("rev-parse", "--is-shallow-repository") == "true"
+    return read_git_line("rev-parse", "--is-shallow-repository") == "true"

@@ -38,9 +38,9 @@ class Revision:
 
     def __init__(self, name: str) -> None:
         self.commit = git.resolve_commit(name)
-        self._root = git.run_and_read_line("rev-parse", "--show-toplevel")
+        self._root = git.read_git_line("rev-parse", "--show-toplevel")
         # relative to the root of the repository, as are the keys of both maps below
-        self.directory = normalize_path(git.run_and_read_line("rev-parse", "--show-prefix"))
+        self.directory = normalize_path(git.read_git_line("rev-parse", "--show-prefix"))
         self._entries: dict[str, _TreeEntry] = {}
         self._children: dict[str, set[str]] = {}
         self._add_commit(self.commit, ".")
@@ -119,7 +119,7 @@ class Revision:
     def _add_commit(self, commit: str, prefix: str) -> None:
         """Index the files of a commit under `prefix`, which is "." or the path of a submodule."""
         repository = os.path.join(self._root, prefix)
-        for row in git.run_and_split_output("-C", repository, "ls-tree", "-r", "-z", "--full-tree", commit):
+        for row in git.read_git_fields("-C", repository, "ls-tree", "-r", "-z", "--full-tree", commit):
             # `100644 blob 8baef1b4…<tab>values.yaml`
             header, _, name = row.partition("\t")
             mode, _, object_id = header.split(" ")
@@ -141,7 +141,7 @@ class Revision:
             self._add_commit(commit, path)
             return
         # assume today's files, so that an optional layer is reported as unreadable instead of being omitted
-        for name in git.run_and_split_output("-C", repository, "ls-files", "-z"):
+        for name in git.read_git_fields("-C", repository, "ls-files", "-z"):
             self._add_entry(f"{path}/{name}", _TreeEntry(_FILE, "", repository))
 
     def _add_entry(self, path: str, entry: _TreeEntry) -> None:

@@ -50,7 +50,7 @@ class RevisionTargets:
             for candidate in new.candidates
             if candidate.origin is TargetOrigin.FLAG
         ]
-        old = _inherit_helm_release(old, new).with_candidates(*flags, *self._inspect_committed_chart(old))
+        old = _inherit_helm_release(old, new).with_target_candidates(*flags, *self._inspect_committed_chart(old))
         return self._finder.add_previous_version(old.with_previous_version(self._read_index(old.output)))
 
     def _inspect_committed_chart(self, build: Build) -> list[TargetCandidate]:

@@ -87,7 +87,7 @@ def push_chart(archive: str, remote: str, *, plain_http: bool = False, key: Sign
             old_manifest = _resolve_manifest_digest(engine, client, tagged, plain_http)
             if (
                 old_manifest is not None
-                and (remote_digest := _pull_digest(client, reference, version, plain_http)) != digest
+                and (remote_digest := _pull_archive_digest(client, reference, version, plain_http)) != digest
             ):
                 reject(
                     "version-published",
@@ -253,7 +253,7 @@ def _resolve_manifest_digest(engine: Any, client: Any, tagged: str, plain_http: 
         raise
 
 
-def _pull_digest(client: Any, reference: str, version: str, plain_http: bool) -> str:
+def _pull_archive_digest(client: Any, reference: str, version: str, plain_http: bool) -> str:
     """Pull a chart version and return the SHA-256 of its archive."""
     with tempfile.TemporaryDirectory() as directory:
         client.pull(reference, version=version, destination=directory, plain_http=plain_http)
@@ -280,7 +280,7 @@ def _validate_signer(archive: str, fingerprint: str, provenance_file: Path | Non
             expected=f"a signature in {archive}.prov",
         )
     # Helm signs with the primary key, which has the fingerprint; other tools may sign with a subkey
-    if key is not None and not _is_signed_by(provenance_file.read_text(encoding="utf-8"), fingerprint):
+    if key is not None and not _is_signed_by_key(provenance_file.read_text(encoding="utf-8"), fingerprint):
         reject(
             "signature-of-another",
             f"{archive} declares a different signing key",
@@ -290,7 +290,7 @@ def _validate_signer(archive: str, fingerprint: str, provenance_file: Path | Non
         )
 
 
-def _is_signed_by(provenance: str, fingerprint: str) -> bool:
+def _is_signed_by_key(provenance: str, fingerprint: str) -> bool:
     """Return whether a signature contains the key ID of `fingerprint`.
 
     The key ID is the last eight bytes of the fingerprint (OpenPGP, RFC 9580, 5.2.3.12).

@@ -20,7 +20,7 @@ from chartgen.findings import Finding, Rejected
 from chartgen.findings.hints import suggest_command
 from chartgen.publishing.next_step import NextStep
 from chartgen.target import Target
-from chartgen.transforms import KeptBaseline
+from chartgen.transforms import PreservedBaselineObjects
 from chartgen.values import source
 from chartgen.values.findings import reject
 
@@ -86,7 +86,7 @@ class ChartSummary(NamedTuple):
     objects: Sequence[Mapping[str, str]]
     published: Published
     # the baseline objects whose formatting the chart preserves
-    kept: KeptBaseline | None = None
+    kept: PreservedBaselineObjects | None = None
     # the reason for the version bump
     reason: str = ""
     next_step: NextStep = NextStep("diff")
@@ -175,7 +175,7 @@ def _choose_next_step(chart: Chart, root: Path, *, is_first: bool) -> tuple[tupl
 
     impact = upgrade.assess_baseline_upgrade(baseline, chart)
     if not impact.harm_reason:
-        return (), step._replace(action="upgrade") if impact.is_simple else step
+        return (), step._replace(action="upgrade") if impact.is_routine_upgrade else step
     warning = Finding(
         "harmful-upgrade",
         f"upgrading release {baseline.release} directly to this chart is unsafe: {impact.harm_reason}",
@@ -199,14 +199,14 @@ def _resolve_requested_version(
             for entry in pulled
         )
         return _choose_auto_version(chart, root, output_index.with_entries(pulled), step, taken=taken)
-    version = _parse_semver(requested)
+    version = _normalize_chart_version(requested)
     entry = output_index.find_entry(chart.name, version)
     if entry is not None:
         return VersionDecision(_apply_published_metadata(chart, entry))
     earlier = list_comparison_entries(output_index, chart.name, version)
     if not earlier:
         return VersionDecision(chart._replace(version=version))
-    changes = _compare_with_published(chart, root, earlier[0])
+    changes = _compare_with_published_chart(chart, root, earlier[0])
     changed = chart._replace(version=version, changes=changes.format_changelog())
     return VersionDecision(
         changed, earlier[0]["version"], warnings=_collect_version_warnings(changes, earlier[0], version)
@@ -239,7 +239,7 @@ def _choose_auto_version(
     as_newest = _apply_published_metadata(chart, newest)
     if step is None and not taken and as_newest.digest == newest.get("digest"):
         return VersionDecision(as_newest, newest["version"], unchanged=True)
-    changes = _compare_with_published(chart, root, newest)
+    changes = _compare_with_published_chart(chart, root, newest)
     bump = step or changes.step
     if bump is None and not taken:
         content = _read_published_content(root, newest)
@@ -288,12 +288,12 @@ def _bump_version(
     last_stable = next((entry for entry in entries if index.parse_version(entry["version"]).prerelease is None), None)
     if last_stable is None:
         return newest.bump_prerelease()
-    changes = _compare_with_published(chart, root, last_stable)
+    changes = _compare_with_published_chart(chart, root, last_stable)
     needed = index.parse_version(last_stable["version"]).next_version(changes.step or "patch")
     return newest.bump_prerelease() if newest.finalize_version() >= needed else needed.replace(prerelease="rc.1")
 
 
-def _parse_semver(text: str) -> str:
+def _normalize_chart_version(text: str) -> str:
     """Parse and normalize a semantic version. Raise `Rejected` if it is invalid."""
     if version := index.try_parse_version(text):
         return str(version)
@@ -327,7 +327,7 @@ def _find_published_chart(root: Path, entry: Entry) -> Path:
     )
 
 
-def _compare_with_published(chart: Chart, root: Path, entry: Entry) -> "VersionChanges":
+def _compare_with_published_chart(chart: Chart, root: Path, entry: Entry) -> "VersionChanges":
     """Return the changes since a published chart version."""
     # imported lazily, since the first version of a chart has nothing to compare with
     from chartgen.publishing import version_changes

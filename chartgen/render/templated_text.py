@@ -50,7 +50,7 @@ def parse_collection(value: Any, values: Mapping[str, Any], *, is_list: bool = F
         from chartgen.schema import template_results
 
         data = _parse_with_placeholders(
-            template_results.try_render_template(value, template_results.create_compile_context(values))
+            template_results.try_render_template(value, template_results.create_build_time_context(values))
         )
         if data is _UNKNOWN:
             helm_entries = make_entries_placeholder(

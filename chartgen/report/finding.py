@@ -82,7 +82,7 @@ def get_report_location(finding: Finding) -> Span:
     return next(filter(is_file_span, finding.spans), None) or finding.shown_at or Span("values", 1, 1)
 
 
-def format_one_line_with_flag(finding: Finding) -> str:
+def format_one_line_with_source(finding: Finding) -> str:
     """Format a finding as one line, appending its source if that is a flag or another non-file input."""
     text = format_one_line(finding)
     if not finding.spans or is_file_span(finding.spans[0]):

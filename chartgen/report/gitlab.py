@@ -3,7 +3,12 @@
 from collections.abc import Sequence
 
 from chartgen.findings import Finding
-from chartgen.report.finding import format_one_line_with_flag, get_report_location, make_relative_path, sort_by_location
+from chartgen.report.finding import (
+    format_one_line_with_source,
+    get_report_location,
+    make_relative_path,
+    sort_by_location,
+)
 from chartgen.report.fingerprint import compute_fingerprints
 from chartgen.report.json import dump_json
 
@@ -16,7 +21,7 @@ def format_findings(findings: Sequence[Finding]) -> str:
     ordered = sort_by_location(findings)
     entries = [
         {
-            "description": format_one_line_with_flag(finding),
+            "description": format_one_line_with_source(finding),
             "check_name": finding.code,
             "fingerprint": fingerprint,
             "severity": _SEVERITIES[finding.severity],

@@ -5,7 +5,7 @@ from typing import Any
 
 from chartgen.findings import Finding, Span
 from chartgen.report.finding import (
-    format_one_line_with_flag,
+    format_one_line_with_source,
     get_report_location,
     is_file_span,
     make_relative_path,
@@ -26,7 +26,7 @@ def format_findings(findings: Sequence[Finding]) -> str:
 def _build_diagnostic(finding: Finding) -> dict[str, Any]:
     """Convert a finding to an rdjson diagnostic."""
     data: dict[str, Any] = {
-        "message": format_one_line_with_flag(finding),
+        "message": format_one_line_with_source(finding),
         "severity": _SEVERITIES[finding.severity],
         "code": {"value": finding.code},
         "location": _build_location(get_report_location(finding)),

@@ -9,7 +9,7 @@ from urllib.parse import quote
 from chartgen import rules
 from chartgen.findings import Finding, Span, format_path
 from chartgen.report.finding import (
-    format_one_line_with_flag,
+    format_one_line_with_source,
     get_report_location,
     is_file_span,
     make_relative_path,
@@ -71,7 +71,7 @@ def _build_sarif_result(finding: Finding, rule_index: int, ids: dict[str, str]) 
         "ruleId": finding.code,
         "ruleIndex": rule_index,
         "level": finding.severity,
-        "message": {"text": format_one_line_with_flag(finding)},
+        "message": {"text": format_one_line_with_source(finding)},
         "locations": [location],
         "relatedLocations": [{"physicalLocation": _build_physical_location(span)} for span in related_spans],
         "partialFingerprints": ids,

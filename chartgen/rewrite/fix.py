@@ -21,7 +21,7 @@ from chartgen.findings import Finding, Fix, KeyPath, Rejected, Span, flatten_fin
 from chartgen.rewrite import changed_defaults, safety, upgrade_steps, yaml_edits
 from chartgen.rewrite.safety import ReleaseContext
 from chartgen.schema import removed
-from chartgen.secrets.redact import redact_data, redact_lines
+from chartgen.secrets.redact import redact_data, redact_preserving_lines
 from chartgen.values import files, merging, source, tree
 from chartgen.values.inputs import LoadedValues
 from chartgen.values.source import Source
@@ -113,7 +113,9 @@ def fix_values_text(
     conversions = list_fixes(
         finding
         for finding in initial
-        if since and removed.is_removed_value_finding(finding) and removed.is_in_chart_version(finding.path, since)
+        if since
+        and removed.is_removed_value_finding(finding)
+        and removed.is_removed_key_in_chart_version(finding.path, since)
     )
     running = apply_fixes(text, conversions)
     risks = safety.find_unsafe_fixes(
@@ -182,7 +184,7 @@ def _adjust_removed_value_fixes(
     for conversion in flatten_findings(removed.find_conversions(user, effective)):
         # moving a value that the chart ignores would enable something; removing it does not
         is_removal = conversion.fix is not None and conversion.fix.action == "remove"
-        is_converted = convert and (is_removal or removed.is_in_chart_version(conversion.path, since))
+        is_converted = convert and (is_removal or removed.is_removed_key_in_chart_version(conversion.path, since))
         allowed[conversion.path] = conversion if is_converted else removed.drop_unsafe_fix(conversion, effective, since)
     return [
         replace(finding, fix=allowed[finding.path].fix, hint=allowed[finding.path].hint)
@@ -268,7 +270,7 @@ def apply_fixes(text: str, fixes: Sequence[Fix]) -> str:
 
 def format_unified_diff(before: str, after: str, name: str, *, context: int = 3) -> str:
     """Return the changes as a unified diff without secrets; empty if there are none."""
-    before, after = redact_lines(before), redact_lines(after)
+    before, after = redact_preserving_lines(before), redact_preserving_lines(after)
     lines = difflib.unified_diff(before.splitlines(True), after.splitlines(True), name, name, n=context)
     return "".join(line if line.endswith("\n") else f"{line}\n\\ No newline at end of file\n" for line in lines)
 

@@ -192,7 +192,7 @@ def replace_image_version(image: str, version: str) -> str:
     return f"{name}:{version}{enterprise}{variant[1]}"
 
 
-def rename_image(image: str) -> str:
+def update_repository_name(image: str) -> str:
     """Return `image` with its repository's current name, keeping the tag and digest."""
     repository = image.partition("@")[0].removesuffix(f":{image_name.get_tag(image)}")
     return _resolve_repository(repository) + image.removeprefix(repository)

@@ -96,7 +96,7 @@ def control_plane_without_commands(values: Values, facts: Facts) -> Iterator[Rul
             )
             yield RuleFinding(message, (path,), suggest_images(values, [path]))
         elif image_name.get_short_name(image) == "consul-k8s":
-            renamed = image_versions.rename_image(image)
+            renamed = image_versions.update_repository_name(image)
             message = f"{image} may not exist: the image was renamed to consul-k8s-control-plane in 0.33"
             hint = set_to(path, renamed).with_suffix(", unless your registry has it under the old name")
             yield RuleFinding(message, (path,), hint, is_uncertain=True)

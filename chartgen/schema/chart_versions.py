@@ -83,7 +83,7 @@ def list_versions_reading_key(path: KeyPath) -> list[str]:
     return [version for version in list_chart_versions() if reads_key(path, version)]
 
 
-def list_keys(section: KeyPath) -> list[str]:
+def list_section_keys(section: KeyPath) -> list[str]:
     """Return the keys of a section across all chart versions."""
     return _index_children().get(section, [])
 
@@ -103,7 +103,7 @@ def get_default(path: KeyPath, version: str) -> Any:
     default = _load_key_history(path).get(version)
     if path and default != {}:
         return default
-    children = ((*path, key) for key in list_keys(path))
+    children = ((*path, key) for key in list_section_keys(path))
     return {child[-1]: get_default(child, version) for child in children if has_key(child, version)}
 
 

@@ -332,7 +332,7 @@ def find_conversions(user: Mapping[str, Any], effective: Mapping[str, Any]) -> I
             yield report_removed_value(path, effective, user)
 
 
-def is_in_chart_version(path: KeyPath, version: str) -> bool:
+def is_removed_key_in_chart_version(path: KeyPath, version: str) -> bool:
     """Return whether a chart version still has a removed key."""
     return chart_versions.has_key(_get_removal_entry(path).path, version)
 

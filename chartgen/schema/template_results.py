@@ -11,7 +11,7 @@ from chartgen.schema import consul_versions, names
 from chartgen.values.placeholders import make_placeholder
 
 
-def create_compile_context(values: Mapping[str, Any]) -> HelmContext:
+def create_build_time_context(values: Mapping[str, Any]) -> HelmContext:
     """Return the template context at build time, with placeholders for the release and chart metadata."""
     release = {name: make_placeholder(f".Release.{name}") for name in ("Name", "Namespace", "Service")}
     chart = {name: make_placeholder(f".Chart.{name}") for name in ("Name", "Version")}

@@ -85,7 +85,7 @@ def render_config(values: Mapping[str, Any], text: str) -> RenderedConfig | None
         # imported lazily: few values contain templates, and the evaluator is a fifth of what a check would load
         from chartgen.schema import template_results
 
-        expansion = template_results.try_expand_template(text, template_results.create_compile_context(values))
+        expansion = template_results.try_expand_template(text, template_results.create_build_time_context(values))
         if expansion is None:
             return None
         rendered, find_source_offset = expansion.text, expansion.find_source_offset

@@ -37,7 +37,7 @@ def redact_quoted_arguments(message: str, words: Iterable[str]) -> str:
     return message
 
 
-def redact_lines(text: str) -> str:
+def redact_preserving_lines(text: str) -> str:
     """Return the text of a file with its secrets redacted, preserving line numbers."""
     return str(_replace_secrets(text, find_secrets(text), _format_redacted_lines))
 

@@ -47,7 +47,7 @@ class Transforms(NamedTuple):
         return (*images, *(word for file in self.patches for word in ("--patches", f"sha256:{file.sha256}")))
 
 
-class KeptBaseline(NamedTuple):
+class PreservedBaselineObjects(NamedTuple):
     """The baseline objects whose formatting a chart preserves."""
 
     release: str
@@ -70,7 +70,7 @@ class TransformResult(NamedTuple):
     # the content of each patch file
     patches: tuple[str, ...] = ()
     # the baseline objects whose formatting the chart preserves
-    kept: KeptBaseline | None = None
+    kept: PreservedBaselineObjects | None = None
     baseline: Baseline | None = None
 
     @property

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from chartgen.findings import KeyPath, truncate_text
-from chartgen.transforms.strategic_merge import Origins, PatchError
+from chartgen.transforms.strategic_merge import PatchError, PatchOrigins
 from chartgen.values import tree
 from chartgen.values.placeholders import PLACEHOLDER
 
@@ -19,7 +19,7 @@ def get_pointer_keys(operation: Mapping[str, Any]) -> tuple[str, ...]:
     return ("path", "from") if operation["op"] in ("move", "copy") else ("path",)
 
 
-def apply_json_patch(data: Any, operations: Sequence[Any], name: str, origins: Origins) -> Any:
+def apply_json_patch(data: Any, operations: Sequence[Any], name: str, origins: PatchOrigins) -> Any:
     """Apply the operations to the object called `name` and return the result.
 
     Append the path that each operation changes to `origins`. Raise `PatchError` if an operation fails.

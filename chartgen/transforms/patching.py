@@ -19,7 +19,7 @@ from chartgen.render.document import ChangedField, Document, drop_nulls
 from chartgen.schema import suggest
 from chartgen.transforms.json_patch import apply_json_patch
 from chartgen.transforms.patch_files import Patch, PatchFile
-from chartgen.transforms.strategic_merge import DELETED, Origins, PatchError, apply_merge_patch
+from chartgen.transforms.strategic_merge import DELETED, PatchError, PatchOrigins, apply_merge_patch
 from chartgen.values import tree
 from chartgen.values.placeholders import (
     FULL_NAME,
@@ -84,7 +84,7 @@ def apply_patches(
         unchanged = 0
         for index in indexes:
             document = current[index]
-            origins: Origins = []
+            origins: PatchOrigins = []
             try:
                 data = _apply_patch(patch, body, document, origins)
             except Rejected as rejected:
@@ -131,7 +131,7 @@ def _convert_helm_expressions(node: Any, names: Mapping[str, str]) -> Any:
     return [_convert_helm_expressions(item, names) for item in node] if isinstance(node, list) else node
 
 
-def _apply_patch(patch: Patch, body: Any, document: Document, origins: Origins) -> Any:
+def _apply_patch(patch: Patch, body: Any, document: Document, origins: PatchOrigins) -> Any:
     """Return an object's patched data, or `DELETED` if the patch deletes the object. Raise `Rejected` on errors."""
     name = _format_title(document)
     try:
@@ -158,7 +158,7 @@ def _apply_patch(patch: Patch, body: Any, document: Document, origins: Origins) 
     return patched
 
 
-def _map_changed_fields(old: Any, new: Any, origins: Origins) -> dict[KeyPath, KeyPath]:
+def _map_changed_fields(old: Any, new: Any, origins: PatchOrigins) -> dict[KeyPath, KeyPath]:
     """Map the path of each changed field to the path in the patch that changed it."""
     return {
         path: (*patch_path, *path[len(start) :])

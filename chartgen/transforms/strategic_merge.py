@@ -14,7 +14,7 @@ _DIRECTIVE, _RETAIN, _DELETE_FROM = "$patch", "$retainKeys", "$deleteFromPrimiti
 
 
 # (path in the object, path in the patch) for each change; the last entry for a field wins
-Origins: TypeAlias = list[tuple[KeyPath, KeyPath]]
+PatchOrigins: TypeAlias = list[tuple[KeyPath, KeyPath]]
 
 
 class PatchError(Exception):
@@ -29,7 +29,7 @@ class PatchError(Exception):
 DELETED: Any = object()
 
 
-def apply_merge_patch(data: Any, patch: Any, kind: str, origins: Origins, *, lists: bool) -> Any:
+def apply_merge_patch(data: Any, patch: Any, kind: str, origins: PatchOrigins, *, lists: bool) -> Any:
     """Return the object with a patch merged in, or `DELETED` if the patch deletes it. Raise `PatchError` on errors.
 
     Without `lists`, all lists are replaced, as for custom resources. Changed list items are appended to `origins`,
@@ -39,7 +39,7 @@ def apply_merge_patch(data: Any, patch: Any, kind: str, origins: Origins, *, lis
     return _merge_node(data, patch, (), (), kind if lists else "", origins)
 
 
-def _merge_node(data: Any, patch: Any, path: KeyPath, patch_path: KeyPath, kind: str, origins: Origins) -> Any:
+def _merge_node(data: Any, patch: Any, path: KeyPath, patch_path: KeyPath, kind: str, origins: PatchOrigins) -> Any:
     """Merge the node at `patch_path` in the patch into `path` in the object. Without `kind`, replace lists."""
     if isinstance(patch, dict):
         return _merge_map(data if isinstance(data, dict) else {}, patch, path, patch_path, kind, origins)
@@ -49,7 +49,7 @@ def _merge_node(data: Any, patch: Any, path: KeyPath, patch_path: KeyPath, kind:
 
 
 def _merge_map(
-    data: dict[Any, Any], patch: dict[Any, Any], path: KeyPath, patch_path: KeyPath, kind: str, origins: Origins
+    data: dict[Any, Any], patch: dict[Any, Any], path: KeyPath, patch_path: KeyPath, kind: str, origins: PatchOrigins
 ) -> Any:
     """Merge a patch map into `data` key by key, applying its directives. Return `DELETED` for `$patch: delete`."""
     directive = patch.get(_DIRECTIVE)
@@ -87,7 +87,7 @@ def _merge_map(
 
 
 def _merge_list(
-    data: list[Any], patch: list[Any], path: KeyPath, patch_path: KeyPath, kind: str, origins: Origins
+    data: list[Any], patch: list[Any], path: KeyPath, patch_path: KeyPath, kind: str, origins: PatchOrigins
 ) -> list[Any]:
     """Merge a patch list into `data` by the list's merge key, or replace a list that has no merge key."""
     # `- $patch: replace` replaces the whole list with the other items

@@ -201,7 +201,7 @@ def _render_string(
         # imported lazily: few values contain templates
         from chartgen.schema import template_results
 
-        rendered = template_results.try_expand_template(text, template_results.create_compile_context(effective))
+        rendered = template_results.try_expand_template(text, template_results.create_build_time_context(effective))
         rendered = None if rendered and rendered.missing else rendered
     if rendered is None:
         return None

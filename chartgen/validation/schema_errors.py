@@ -97,7 +97,7 @@ def _report_any_of_error(
         return
     value, subschemas = error.instance, error.validator_value
     types = [name for node in subschemas for name in nodes.get_types(node)]
-    if value_hints.is_single_item(value, types):
+    if value_hints.is_scalar_instead_of_list(value, types):
         yield _report_non_list(path, value, error.schema)
         return
     fix = value_hints.build_unquote_fix(path, value, types)
@@ -125,7 +125,9 @@ def _report_invalid_value(error: Any, path: KeyPath, sources: Sequence[Source]) 
     name, found, hint, fix = format_path(path) or "the document", format_value(value), value_hints.NO_HINT, None
     match error.validator:
         case "type":
-            if value_hints.is_single_item(value, [constraint] if isinstance(constraint, str) else constraint):
+            if value_hints.is_scalar_instead_of_list(
+                value, [constraint] if isinstance(constraint, str) else constraint
+            ):
                 return _report_non_list(path, value, node)
             code, message, found, expected = (
                 "wrong-type",

@@ -48,7 +48,7 @@ def find_template_errors(values: Mapping[str, Any], path: KeyPath, text: str) ->
         return [missing]
     is_yaml = schema.load_embedded_formats().get(templated.format_path_pattern(path)) != "json"
     try:
-        expansion = expand_template(template, template_results.create_compile_context(values))
+        expansion = expand_template(template, template_results.create_build_time_context(values))
     except HelmExecutionError as error:
         return [_explain_helm_failure(error, text)]
     except NotEvaluableError:
@@ -71,7 +71,7 @@ def find_template_errors(values: Mapping[str, Any], path: KeyPath, text: str) ->
 
 def _find_undefined_template(template: ParsedTemplate, values: Mapping[str, Any]) -> ValueTemplateError | None:
     """Return the error for an included template that neither the chart nor the string defines, if any."""
-    chart_templates = template_results.create_compile_context(values).named_templates
+    chart_templates = template_results.create_build_time_context(values).named_templates
     for name, at in template.iter_includes():
         if name not in chart_templates and name not in template.defined:
             hint = f"use one of {', '.join(sorted(chart_templates))}"

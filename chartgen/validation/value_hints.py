@@ -223,7 +223,7 @@ def _find_candidate_keys(section: KeyPath, value: Any) -> list[KeyPath]:
     return [(*section, name) for name in names] if len(names) <= 2 else []
 
 
-def is_single_item(value: Any, types: Iterable[str]) -> bool:
+def is_scalar_instead_of_list(value: Any, types: Iterable[str]) -> bool:
     """Return whether a non-empty scalar was given where only a list is accepted."""
     return bool(value) and not isinstance(value, (dict, list)) and {*types} - {"null"} == {"array"}
 

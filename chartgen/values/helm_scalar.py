@@ -111,7 +111,7 @@ def round_to_float64(number: int | float) -> int | float:
     return int(format_go_number(value, max_exponent=21)) if value.is_integer() and abs(value) < 1e21 else value
 
 
-def convert_key(text: str, value: Scalar) -> str | None:
+def convert_key_to_string(text: str, value: Scalar) -> str | None:
     """Return the string that Helm converts a key to, or None if Helm rejects the key or reformats its number."""
     if isinstance(value, str):
         return value

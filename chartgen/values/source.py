@@ -162,7 +162,7 @@ def _normalize_key(key: Any, name: str, path: KeyPath) -> str:
     if isinstance(key, str):
         reject_invalid_characters(key, Span(name, 0, 0))
         return str(key)
-    text = helm_scalar.convert_key(str(key), key) if isinstance(key, (bool, int, float)) else None
+    text = helm_scalar.convert_key_to_string(str(key), key) if isinstance(key, (bool, int, float)) else None
     if text is None:
         reject("bad-key", f"a key in {format_path(path) or 'the values'} is not a string", name, found=repr(key)[:80])
     return text

@@ -152,7 +152,7 @@ def detect_placeholder_comment(span: Span) -> Finding | None:
     return Finding("unrendered-template", message, "unwise", spans=spans, hint=hint)
 
 
-def detect_look_alike(value: str, span: Span) -> Finding | None:
+def detect_lookalike_character(value: str, span: Span) -> Finding | None:
     """Return a warning if an unquoted string has a character that only resembles YAML syntax."""
     for row in bundle.load_table("yaml_mistakes")["look_alikes"]:
         if match := re.match(row["pattern"], value):

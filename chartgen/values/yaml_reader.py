@@ -216,7 +216,7 @@ class YamlReader:
         if event.value == "<<" and not event.style and event.tag in (None, "", _TAG_PREFIX + "merge"):
             self._open_collections[-1].key, self._open_collections[-1].is_merge_key = "<<", True
             return
-        key = helm_scalar.convert_key(event.value, value)
+        key = helm_scalar.convert_key_to_string(event.value, value)
         if key is None:
             message, found = "Helm will reject or alter this key", "null" if value is None else "a number"
             self._report_error("bad-key", message, event, found=found, hint="quote it")
@@ -353,7 +353,7 @@ class YamlReader:
         if not text.isascii():
             reject_invalid_characters(text, self._get_event_span(event))
             if not event.style:
-                self._add_warning(yaml_errors.detect_look_alike(text, self._get_event_span(event)))
+                self._add_warning(yaml_errors.detect_lookalike_character(text, self._get_event_span(event)))
         if event.style == '"' and "/" in text:
             raw = self.text.text[event.start_mark.index : event.end_mark.index]
             if "\\/" in re.sub(r"\\\\", "", raw):

@@ -30,7 +30,8 @@ def test_value_in_advice_is_not_markup(value: str, escaped: str) -> None:
 
 def test_commands_stay_code() -> None:
     assert (
-        comment.escape_sentence("run `kubectl get pods | grep *` <now>") == "run `kubectl get pods | grep *` &lt;now>"
+        comment.escape_markdown_sentence("run `kubectl get pods | grep *` <now>")
+        == "run `kubectl get pods | grep *` &lt;now>"
     )
 
 

@@ -106,7 +106,7 @@ def test_interruption_leaves_complete_charts(workers, layers, tmp_path):
     published = index.read_index(tmp_path).entries
     assert 0 < len(published) <= 9
     assert list_names(tmp_path) == {"index.yaml", *published, *(f"{name}-0.1.0.tgz" for name in published)}
-    for build in whole.match_names(published):
+    for build in whole.select_builds_by_name(published):
         fresh = pipeline.compile_sources(
             ValuesArguments(build.files).load_inputs(), build.make_options(whole.selection)
         )

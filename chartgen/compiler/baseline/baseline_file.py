@@ -7,7 +7,7 @@ from pathlib import Path
 
 from chartgen.compiler.baseline import read_baseline
 from chartgen.render.yaml_writer import format_block_yaml
-from chartgen.transforms import KeptBaseline, Transforms
+from chartgen.transforms import PreservedBaselineObjects, Transforms
 from chartgen.values.writing import write_file
 from chartgen.version import FORMAT
 
@@ -42,7 +42,7 @@ def add_stored_baseline(files: Sequence[str], transforms: Transforms | None) -> 
     return current._replace(baseline=read_baseline(path))
 
 
-def format_baseline(kept: KeptBaseline) -> str:
+def format_baseline(kept: PreservedBaselineObjects) -> str:
     """Return the YAML text of a baseline file, including its header comment."""
     return _HEADER + format_block_yaml(
         {
@@ -55,7 +55,7 @@ def format_baseline(kept: KeptBaseline) -> str:
 
 
 @contextmanager
-def write_with_rollback(path: str, kept: KeptBaseline | None) -> Iterator[None]:
+def write_with_rollback(path: str, kept: PreservedBaselineObjects | None) -> Iterator[None]:
     """Write the baseline file, or delete it if `kept` is None. Restore the old file if the block raises.
 
     Raise `FileExistsError` if `path` is a non-empty file that chartgen did not write.

@@ -12,17 +12,17 @@ from typing import Any
 from chartgen.findings import Rejected
 from chartgen.impact.effects import is_hook
 from chartgen.impact.object_diff import get_identity, is_equivalent_object
-from chartgen.impact.workloads import find_referenced_names
+from chartgen.impact.workloads import find_referenced_config_names
 from chartgen.kubernetes.pod_template import get_pod_spec
 from chartgen.render import document, scalar
 from chartgen.render.document import BaselineObject, Document, ExpressionEvaluator
-from chartgen.transforms import Baseline, KeptBaseline
+from chartgen.transforms import Baseline, PreservedBaselineObjects
 from chartgen.values import tree
 
 
 def adopt_equivalent_objects(
     documents: tuple[Document, ...], baseline: Baseline, evaluate: ExpressionEvaluator
-) -> tuple[tuple[Document, ...], KeptBaseline | None]:
+) -> tuple[tuple[Document, ...], PreservedBaselineObjects | None]:
     """Attach each baseline object to its document if the two differ only in formatting.
 
     Return the documents, and a record of the kept objects or None if there are none.
@@ -68,7 +68,7 @@ def adopt_equivalent_objects(
     objects = (*adopted.values(), *maps)
     sorted_objects = sorted(objects, key=lambda data: get_identity(data, baseline.namespace))
     digest = hashlib.sha256(scalar.format_inline_json(tree.sort_keys(sorted_objects)).encode()).hexdigest()
-    return tuple(updated), KeptBaseline(baseline.release, baseline.namespace, objects, digest, len(adopted))
+    return tuple(updated), PreservedBaselineObjects(baseline.release, baseline.namespace, objects, digest, len(adopted))
 
 
 def _resolve_object(rendered: Document, evaluate: ExpressionEvaluator) -> dict[str, Any]:
@@ -85,4 +85,4 @@ def _resolve_object(rendered: Document, evaluate: ExpressionEvaluator) -> dict[s
 
 def _find_config_map_names(data: Mapping[str, Any]) -> set[str]:
     """Return the names of the ConfigMaps that a workload's pods reference."""
-    return find_referenced_names(get_pod_spec(data), "ConfigMap")
+    return find_referenced_config_names(get_pod_spec(data), "ConfigMap")

@@ -110,14 +110,14 @@ def _iter_excluded_values(
 
 
 def _list_pinned_keys(section: KeyPath, pin: ChartPin) -> list[str]:
-    return [name for name in chart_versions.list_keys(section) if pin.reads((*section, name))]
+    return [name for name in chart_versions.list_section_keys(section) if pin.reads((*section, name))]
 
 
 def _is_section(key: KeyPath, pin: ChartPin) -> bool:
     """Return whether a key holds a map with fixed keys in the pinned chart."""
     if key and (key[-1] in _OPEN_MAPS or (_is_in_schema(key) and not tree.has_path(schema.load_sections(), key))):
         return False
-    children = [(*key, name) for name in chart_versions.list_keys(key)]
+    children = [(*key, name) for name in chart_versions.list_section_keys(key)]
     return any(chart_versions.has_key(child, version) for child in children for version in pin.candidates)
 
 

@@ -6,7 +6,7 @@ from itertools import islice
 from pathlib import PurePosixPath
 from typing import Any
 
-from chartgen.discovery.documents import Document
+from chartgen.discovery.documents import AssembledDocument
 from chartgen.discovery.gitops.patches import merge_nodes
 from chartgen.discovery.gitops.releases import compile_glob
 from chartgen.discovery.gitops.substitution import replace_matches
@@ -14,7 +14,7 @@ from chartgen.discovery.gitops.template_functions import UNKNOWN, get_field
 from chartgen.discovery.gitops.templates import expand_template
 from chartgen.discovery.repository import Repository
 from chartgen.discovery.segments import Segment
-from chartgen.discovery.yaml_nodes import Node, read_node
+from chartgen.discovery.yaml_nodes import YamlCursor, read_node
 from chartgen.findings import Span
 
 Parameters = Mapping[str, Any]
@@ -22,7 +22,7 @@ Parameters = Mapping[str, Any]
 _MAX_APPLICATIONS = 1_000
 
 
-def expand_application_set(repository: Repository, spec: Node) -> Iterator[Node]:
+def expand_application_set(repository: Repository, spec: YamlCursor) -> Iterator[YamlCursor]:
     """Yield the Application that an ApplicationSet generates for each set of generator parameters."""
     expander = _GeneratorExpander(repository, is_go_template=spec.get("goTemplate").value is True)
     for generator in spec.get("generators").items:
@@ -37,9 +37,9 @@ def expand_application_set(repository: Repository, spec: Node) -> Iterator[Node]
             yield application
 
 
-def _apply_template_patch(application: Node, patch: Node) -> Node:
-    document = Document(patch.document.name, patch.segments)
-    return merge_nodes(application, Node(document)) if Node(document).entries else application
+def _apply_template_patch(application: YamlCursor, patch: YamlCursor) -> YamlCursor:
+    document = AssembledDocument(patch.document.name, patch.segments)
+    return merge_nodes(application, YamlCursor(document)) if YamlCursor(document).entries else application
 
 
 class _GeneratorExpander:
@@ -48,7 +48,7 @@ class _GeneratorExpander:
     def __init__(self, repository: Repository, *, is_go_template: bool) -> None:
         self._repository, self._is_go_template = repository, is_go_template
 
-    def substitute_parameters(self, node: Node, parameters: Parameters) -> Node:
+    def substitute_parameters(self, node: YamlCursor, parameters: Parameters) -> YamlCursor:
         """Expand the templates in every string of a node."""
 
         def look_up_parameter(match: re.Match[str], span: Span) -> Segment:
@@ -56,18 +56,18 @@ class _GeneratorExpander:
             value = parameters.get(name) or get_field(parameters, re.findall(r"[^.\[\]]+", name))
             if name == "path" and isinstance(value, Mapping):
                 value = value["path"]
-            if isinstance(value, Node) and value.text is not None:
+            if isinstance(value, YamlCursor) and value.text is not None:
                 return value.segment
             return Segment(value if isinstance(value, str) else None, span, f"a generator supplies {name}")
 
-        def expand_string(string: Node) -> Node:
+        def expand_string(string: YamlCursor) -> YamlCursor:
             if self._is_go_template:
                 return string.with_scalar(expand_template(string.segments, parameters))
             return string.with_scalar(replace_matches(string.segments, r"\{\{(.*?)\}\}", look_up_parameter))
 
         return node.rewrite_strings("{{", expand_string)
 
-    def generate_parameters(self, generator: Node) -> Iterator[Parameters]:
+    def generate_parameters(self, generator: YamlCursor) -> Iterator[Parameters]:
         """Yield a generator's parameters for each Application.
 
         A generator that needs a cluster or an API yields one set of parameters, which contains only its `values`.
@@ -87,12 +87,12 @@ class _GeneratorExpander:
             for parameters in list(self._run_git_generator(generator.get("git"))) or [{}]:
                 yield {"values": self.substitute_parameters(options.get("values"), parameters), **parameters}
 
-    def _merge_generators(self, options: Node) -> Iterator[Parameters]:
+    def _merge_generators(self, options: YamlCursor) -> Iterator[Parameters]:
         """Yield the parameters of a `merge` generator, with the overrides whose merge keys match."""
 
         def get_merge_key(parameters: Parameters) -> list[Any]:
             values = (get_field(parameters, (key.text or "").split(".")) for key in options.get("mergeKeys").items)
-            return [value.text if isinstance(value, Node) else value for value in values]
+            return [value.text if isinstance(value, YamlCursor) else value for value in values]
 
         base, *others = options.get("generators").items
         overrides = [parameters for other in others for parameters in self.generate_parameters(other)]
@@ -105,7 +105,7 @@ class _GeneratorExpander:
                     merged |= override
             yield merged
 
-    def _run_git_generator(self, options: Node) -> Iterator[Parameters]:
+    def _run_git_generator(self, options: YamlCursor) -> Iterator[Parameters]:
         """Yield the parameters of a `git` generator for each matching directory or file."""
         if not options.is_set:
             return
@@ -121,7 +121,7 @@ class _GeneratorExpander:
             yield from ({**item.entries, "path": path} for item in content.items or [content])
 
 
-def _select_paths(paths: list[PurePosixPath], rules: Node) -> list[PurePosixPath]:
+def _select_paths(paths: list[PurePosixPath], rules: YamlCursor) -> list[PurePosixPath]:
     """Return the paths that match at least one include glob and no exclude glob."""
     globs = [(compile_glob(rule.get("path").text or ""), rule.get("exclude").value is True) for rule in rules.items]
     return [path for path in paths if {excludes for glob, excludes in globs if glob.fullmatch(str(path))} == {False}]

@@ -9,19 +9,19 @@ from chartgen.discovery.gitops.kubernetes_objects import KubernetesObject, Manif
 from chartgen.discovery.gitops.overlays import OverlayBuilder
 from chartgen.discovery.gitops.releases import (
     Chart,
-    Release,
+    GitOpsRelease,
     collect_deployments,
     find_path_from_root,
     format_deployment_name,
     identify_git_chart,
     identify_versioned_chart,
-    match_files,
+    list_files_matching_glob,
 )
 from chartgen.discovery.gitops.substitution import Variables
 from chartgen.discovery.layers import build_unknown_layer, parse_assignment_layer, read_file_layer
 from chartgen.discovery.repository import Repository
 from chartgen.discovery.segments import Segment
-from chartgen.discovery.yaml_nodes import Node, build_node_layers, get_first_set
+from chartgen.discovery.yaml_nodes import YamlCursor, build_node_layers, get_first_nonempty_node
 
 
 def read_deployments(repository: Repository) -> Discovery:
@@ -32,7 +32,7 @@ def read_deployments(repository: Repository) -> Discovery:
     return collect_deployments(repository, releases, manifests.findings)
 
 
-def _read_releases(repository: Repository, item: KubernetesObject) -> Iterator[Release]:
+def _read_releases(repository: Repository, item: KubernetesObject) -> Iterator[GitOpsRelease]:
     """Yield a release for each chart source of an Application or ApplicationSet."""
     is_set = item.kind == "ApplicationSet"
     for node in expand_application_set(repository, item.node.get("spec")) if is_set else [item.node]:
@@ -48,13 +48,15 @@ def _read_releases(repository: Repository, item: KubernetesObject) -> Iterator[R
                 format_deployment_name("Application", name) if name else format_deployment_name(item.kind, item.name),
                 item.span,
                 release=release.text if release.value or release.unknown else name,
-                namespace=get_first_set(source.get("helm", "namespace"), spec.get("destination", "namespace")).text,
+                namespace=get_first_nonempty_node(
+                    source.get("helm", "namespace"), spec.get("destination", "namespace")
+                ).text,
                 files=frozenset(node.document.name for node in source.walk()),
             )
             yield _read_application_source(repository, source, deployment)
 
 
-def _read_application_source(repository: Repository, source: Node, deployment: Deployment) -> Release:
+def _read_application_source(repository: Repository, source: YamlCursor, deployment: Deployment) -> GitOpsRelease:
     """Return the Helm release for one entry of an Application's `sources`."""
     helm, chart = source.get("helm"), _identify_chart(repository, source)
     files = [
@@ -73,13 +75,13 @@ def _read_application_source(repository: Repository, source: Node, deployment: D
             elif not (is_optional and name and not repository.is_file(name)):
                 yield read_file_layer(repository, name, path.value_span)
         # Argo CD ignores `values` if there is a `valuesObject`
-        yield from build_node_layers(get_first_set(helm.get("valuesObject"), helm.get("values")))
+        yield from build_node_layers(get_first_nonempty_node(helm.get("valuesObject"), helm.get("values")))
         yield from _read_parameters(helm)
 
-    return Release(deployment, chart, read_layers, [name for name, _ in files])
+    return GitOpsRelease(deployment, chart, read_layers, [name for name, _ in files])
 
 
-def _identify_chart(repository: Repository, source: Node) -> Chart:
+def _identify_chart(repository: Repository, source: YamlCursor) -> Chart:
     url, revision = source.get("repoURL").text, source.get("targetRevision")
     if source.get("chart").is_set:
         return identify_versioned_chart(source.get("chart").text, url, revision)
@@ -91,7 +93,7 @@ def _identify_chart(repository: Repository, source: Node) -> Chart:
     return identify_git_chart(repository, url, source.get("path"), revision)
 
 
-def _resolve_values_files(repository: Repository, path: Node, chart: Chart) -> list[str | None]:
+def _resolve_values_files(repository: Repository, path: YamlCursor, chart: Chart) -> list[str | None]:
     """Return the files that a `valueFiles` path or glob matches, or `[None]` if the entry cannot be resolved."""
     text = path.text or ""
     if not text or "://" in text or "$ARGOCD_" in text:
@@ -106,10 +108,10 @@ def _resolve_values_files(repository: Repository, path: Node, chart: Chart) -> l
         )
     else:
         name = repository.resolve(chart, text) if isinstance(chart, str) else None
-    return [*match_files(repository, name)] or [None] if name and is_glob else [name]
+    return [*list_files_matching_glob(repository, name)] or [None] if name and is_glob else [name]
 
 
-def _read_parameters(helm: Node) -> Iterator[Layer]:
+def _read_parameters(helm: YamlCursor) -> Iterator[Layer]:
     """Yield a layer for each Helm parameter, in Helm's precedence order: `--set`, `--set-string`, `--set-file`."""
     parameters = {
         (parameter.get("forceString").value is True, parameter.get("name").text): parameter

@@ -5,11 +5,11 @@ import re
 from collections.abc import Iterator
 
 from chartgen.discovery.deployment import Deployment, Discovery, Layer
-from chartgen.discovery.gitops.flux_objects import Build, FluxObjects, get_generator_file
+from chartgen.discovery.gitops.flux_objects import FluxBuild, FluxObjects, get_generator_file
 from chartgen.discovery.gitops.kubernetes_objects import KubernetesObject
 from chartgen.discovery.gitops.releases import (
     Chart,
-    Release,
+    GitOpsRelease,
     collect_deployments,
     find_path_from_root,
     format_deployment_name,
@@ -19,7 +19,7 @@ from chartgen.discovery.gitops.releases import (
 from chartgen.discovery.layers import build_unknown_layer, parse_assignment_layer, parse_text_layer, read_file_layer
 from chartgen.discovery.repository import Repository
 from chartgen.discovery.segments import Segment
-from chartgen.discovery.yaml_nodes import Node, build_node_layers, get_first_set
+from chartgen.discovery.yaml_nodes import YamlCursor, build_node_layers, get_first_nonempty_node
 
 _MAX_RELEASE_NAME_LENGTH = 53
 
@@ -28,7 +28,7 @@ def read_deployments(repository: Repository) -> Discovery:
     """Return the Consul deployments that HelmReleases declare, one for each distinct overlay."""
     objects = FluxObjects(repository)
     releases = [
-        _HelmRelease(objects, build, item).read_release()
+        _HelmReleaseReader(objects, build, item).read_release()
         for build in objects.builds
         for item in build.objects
         if item.kind == "HelmRelease"
@@ -36,17 +36,17 @@ def read_deployments(repository: Repository) -> Discovery:
     return collect_deployments(repository, releases, objects.manifests.findings)
 
 
-class _HelmRelease:
+class _HelmReleaseReader:
     """A reader for one Flux HelmRelease, with the patches and variables of the Kustomization that applies it."""
 
-    def __init__(self, objects: FluxObjects, build: Build, item: KubernetesObject) -> None:
+    def __init__(self, objects: FluxObjects, build: FluxBuild, item: KubernetesObject) -> None:
         self._objects, self._build, self._item, self._repository = objects, build, item, objects.repository
         self._variables = objects.read_variables(build)
         self._spec = self._variables.substitute_node(item.node.get("spec"))
         self._namespace = self._substitute_variables(item.namespace)
         self._chart_spec, self._source = self._find_chart()
 
-    def read_release(self) -> Release:
+    def read_release(self) -> GitOpsRelease:
         target = self._spec.get("targetNamespace")
         deployment = Deployment(
             "flux",
@@ -59,13 +59,13 @@ class _HelmRelease:
         sources = [(self._find_object(reference), reference) for reference in self._spec.get("valuesFrom").items]
         files = [get_generator_file(source, _get_values_key(reference)) for source, reference in sources if source]
         files += map(self._find_chart_file, self._list_chart_files())
-        return Release(deployment, self._identify_chart(), self._read_layers, files)
+        return GitOpsRelease(deployment, self._identify_chart(), self._read_layers, files)
 
     def _substitute_variables(self, text: str | None) -> str | None:
         node = self._item.node
         return text and self._variables.substitute_node(node.with_scalar([Segment(text, node.span)])).text
 
-    def _find_object(self, reference: Node, namespace: str | None = None) -> KubernetesObject | None:
+    def _find_object(self, reference: YamlCursor, namespace: str | None = None) -> KubernetesObject | None:
         return self._objects.find_object(reference, namespace or self._item.namespace, self._build)
 
     def _compute_release_name(self) -> str | None:
@@ -85,7 +85,7 @@ class _HelmRelease:
             return name
         return f"{name[:40]}-{hashlib.sha256(name.encode()).hexdigest()[:12]}"
 
-    def _find_chart(self) -> tuple[Node, KubernetesObject | None]:
+    def _find_chart(self) -> tuple[YamlCursor, KubernetesObject | None]:
         """Return the HelmChart spec (inline or from `chartRef`) and the chart's source object, if it is found."""
         spec, namespace = self._spec.get("chart", "spec"), None
         if referenced := self._find_object(self._spec.get("chartRef")):
@@ -98,7 +98,10 @@ class _HelmRelease:
         """Identify the chart from its OCI, Git or Helm repository source."""
         chart, reference = self._chart_spec.get("chart"), self._chart_spec.get("sourceRef")
         source = self._variables.substitute_node(self._source.node.get("spec")) if self._source else reference
-        url, revision = source.get("url").text, get_first_set(source.get("ref", "semver"), source.get("ref", "tag"))
+        url, revision = (
+            source.get("url").text,
+            get_first_nonempty_node(source.get("ref", "semver"), source.get("ref", "tag")),
+        )
         if self._source and self._source.kind == "OCIRepository":
             return identify_versioned_chart(url, None, revision)
         if reference.get("kind").text in ("GitRepository", "Bucket"):
@@ -110,16 +113,16 @@ class _HelmRelease:
             )
         return self._identify_flux_1_chart(self._spec.get("chart"))
 
-    def _identify_flux_1_chart(self, chart: Node) -> Chart:
+    def _identify_flux_1_chart(self, chart: YamlCursor) -> Chart:
         if chart.get("git").is_set:
             return identify_git_chart(self._repository, chart.get("git").text, chart.get("path"), chart.get("ref"))
         return identify_versioned_chart(chart.get("name").text, chart.get("repository").text, chart.get("version"))
 
-    def _list_chart_files(self) -> list[Node]:
+    def _list_chart_files(self) -> list[YamlCursor]:
         files = (self._chart_spec.get("valuesFile"), *self._chart_spec.get("valuesFiles").items)
         return [file for file in files if file.is_set]
 
-    def _find_chart_file(self, file: Node) -> str | None:
+    def _find_chart_file(self, file: YamlCursor) -> str | None:
         """Return the repository file for a `valuesFiles` entry, or None if it is missing or in a packaged chart."""
         is_packaged = self._chart_spec.get("sourceRef", "kind").text == "HelmRepository"
         return (
@@ -137,7 +140,7 @@ class _HelmRelease:
             yield self._read_values_reference(reference)
         yield from build_node_layers(self._spec.get("values"))
 
-    def _read_values_reference(self, reference: Node) -> Layer:
+    def _read_values_reference(self, reference: YamlCursor) -> Layer:
         """Return the layer for one `valuesFrom` entry, which refers to a ConfigMap or Secret."""
         source, key, target = self._find_object(reference), _get_values_key(reference), reference.get("targetPath")
         segments = self._objects.read_data_entry(source, key) if source else None
@@ -156,11 +159,11 @@ class _HelmRelease:
         return parse_text_layer(name or (source.node if source else reference).document.name, segments)
 
 
-def _get_values_key(reference: Node) -> str:
+def _get_values_key(reference: YamlCursor) -> str:
     return reference.get("valuesKey").text or "values.yaml"
 
 
-def _build_target_layer(reference: Node, segments: list[Segment]) -> Layer:
+def _build_target_layer(reference: YamlCursor, segments: list[Segment]) -> Layer:
     """Return the layer for a `valuesFrom` entry that has a `targetPath`. A quoted value is assigned as a string."""
     key, value = reference.get("targetPath").segment, reference.with_scalar(segments).segment
     is_sensitive = reference.get("kind").text == "Secret"

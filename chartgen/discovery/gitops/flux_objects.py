@@ -10,7 +10,7 @@ from chartgen.discovery.gitops.releases import find_path_from_root
 from chartgen.discovery.gitops.substitution import Variables
 from chartgen.discovery.repository import Repository, get_directory
 from chartgen.discovery.segments import Segment
-from chartgen.discovery.yaml_nodes import Node, get_first_set, read_segments
+from chartgen.discovery.yaml_nodes import YamlCursor, get_first_nonempty_node, read_segments
 
 _GROUPS = {
     "HelmRelease": "flux",
@@ -20,7 +20,7 @@ _GROUPS = {
 }
 
 
-class Build(NamedTuple):
+class FluxBuild(NamedTuple):
     """A group of Kubernetes objects that Flux applies together."""
 
     objects: Objects
@@ -34,22 +34,22 @@ class FluxObjects:
     def __init__(self, repository: Repository) -> None:
         self.repository, self.manifests = repository, ManifestReader(repository, _GROUPS)
         builder = OverlayBuilder(self.manifests)
-        self.builds: list[Build] = []
+        self.builds: list[FluxBuild] = []
         for item in (item for objects in builder.build_root_overlays() for item in objects):
             spec = item.node.get("spec")
             path = spec.get("path").text if item.kind == "Kustomization" else None
             # the root is skipped because it usually is the root of another repository
             directory = path and path.strip("./") and find_path_from_root(repository, path, spec.document.name)
             if directory:
-                self.builds.append(Build(builder.build_flux_path(directory, spec), item))
-        self.builds += map(Build, builder.build_root_overlays())
-        self._by_name: dict[tuple[str | None, str | None], list[tuple[Build, KubernetesObject]]] = {}
+                self.builds.append(FluxBuild(builder.build_flux_path(directory, spec), item))
+        self.builds += map(FluxBuild, builder.build_root_overlays())
+        self._by_name: dict[tuple[str | None, str | None], list[tuple[FluxBuild, KubernetesObject]]] = {}
         for build in self.builds:
             for item in build.objects:
                 for name in filter(None, {item.name, item.original_name}):
                     self._by_name.setdefault((item.kind, name), []).append((build, item))
 
-    def find_object(self, reference: Node, namespace: str | None, build: Build) -> KubernetesObject | None:
+    def find_object(self, reference: YamlCursor, namespace: str | None, build: FluxBuild) -> KubernetesObject | None:
         """Return the object that a reference names, or None if the object is missing or ambiguous.
 
         Search `build` first, then the builds of the same cluster, and then the whole repository.
@@ -66,7 +66,7 @@ class FluxObjects:
                 return matches[0] if all(_is_equivalent_object(item, matches[0]) for item in matches) else None
         return None
 
-    def read_variables(self, build: Build) -> Variables:
+    def read_variables(self, build: FluxBuild) -> Variables:
         """Return the `postBuild` variables of a build."""
         if build.kustomization is None:
             return Variables()
@@ -99,10 +99,10 @@ class FluxObjects:
         if name := get_generator_file(source, key):
             return read_segments(self.repository, name)
         plain, entry = source.node.get("stringData", key), source.node.get("data", key)
-        if source.node.get("sops").is_set or not get_first_set(plain, entry).is_set:
+        if source.node.get("sops").is_set or not get_first_nonempty_node(plain, entry).is_set:
             return None
         if plain.is_set or source.kind == "ConfigMap":
-            return get_first_set(plain, entry).segments
+            return get_first_nonempty_node(plain, entry).segments
         try:
             text = base64.b64decode("".join((entry.text or "").split()), validate=True).decode()
         except ValueError:
@@ -115,7 +115,7 @@ def get_generator_file(source: KubernetesObject, key: str) -> str | None:
     return source.node.get("stringData", key, "file").text
 
 
-def _is_same_cluster(left: Build, right: Build) -> bool:
+def _is_same_cluster(left: FluxBuild, right: FluxBuild) -> bool:
     """Return whether the Kustomizations of two builds are declared in the same directory."""
     if left.kustomization is None or right.kustomization is None:
         return False

@@ -8,7 +8,7 @@ from chartgen.discovery.deployment import Deployment, Discovery, Layer
 from chartgen.discovery.gitops.helmfile_state import HelmfileState, load_states
 from chartgen.discovery.gitops.releases import (
     Chart,
-    Release,
+    GitOpsRelease,
     collect_deployments,
     format_deployment_name,
     identify_versioned_chart,
@@ -17,7 +17,7 @@ from chartgen.discovery.gitops.templates import expand_template
 from chartgen.discovery.layers import build_unknown_layer, parse_assignment_layer, parse_text_layer, read_file_layer
 from chartgen.discovery.repository import Repository
 from chartgen.discovery.segments import Segment
-from chartgen.discovery.yaml_nodes import Node, build_node_layers
+from chartgen.discovery.yaml_nodes import YamlCursor, build_node_layers
 
 _SUFFIXES = (".yaml", ".yml", ".gotmpl")
 
@@ -67,14 +67,14 @@ def _load_environments(repository: Repository, name: str) -> Iterator[HelmfileSt
         yield from defaults if environment == "default" else load_states(repository, name, environment)
 
 
-def _read_releases(state: HelmfileState) -> Iterator[Release]:
+def _read_releases(state: HelmfileState) -> Iterator[GitOpsRelease]:
     for entry in state.collect_items("releases"):
         release = _HelmfileRelease(state, _inherit_templates(state, entry))
         if release.is_installed():
             yield release.read_release()
 
 
-def _inherit_templates(state: HelmfileState, entry: Node, parents: tuple[str, ...] = ()) -> Node:
+def _inherit_templates(state: HelmfileState, entry: YamlCursor, parents: tuple[str, ...] = ()) -> YamlCursor:
     """Return a release entry merged with the templates that it inherits. Inherited list items come first."""
     fields = dict(entry.entries)
     for parent in reversed(entry.get("inherit").items):
@@ -94,12 +94,12 @@ def _inherit_templates(state: HelmfileState, entry: Node, parents: tuple[str, ..
 class _HelmfileRelease:
     """An entry of `releases` in one environment."""
 
-    def __init__(self, state: HelmfileState, entry: Node) -> None:
+    def __init__(self, state: HelmfileState, entry: YamlCursor) -> None:
         self._state, self._repository, self._entry = state, state.repository, entry
         self._fields = {key.capitalize(): entry.get(key) for key in ("name", "namespace", "chart", "labels")}
         self._fields = {key: self._expand_templates(node) for key, node in self._fields.items()}
 
-    def _expand_templates(self, node: Node) -> Node:
+    def _expand_templates(self, node: YamlCursor) -> YamlCursor:
         """Expand the release templates in a node's strings."""
         context = self._state.build_context(self._fields)
         return node.rewrite_strings("{{", lambda string: string.with_scalar(expand_template(string.segments, context)))
@@ -114,7 +114,7 @@ class _HelmfileRelease:
         )
         return all(self._expand_templates(flag).text != "false" for flag in conditions)
 
-    def read_release(self) -> Release:
+    def read_release(self) -> GitOpsRelease:
         name, environment = self._fields["Name"].text, self._state.environment
         overrides = [node for part in self._state.parts if (node := part.get("namespace")).is_set]
         deployment = Deployment(
@@ -127,7 +127,7 @@ class _HelmfileRelease:
         )
         paths = [*self._list_values_entries(), *self._expand_templates(self._entry.get("secrets")).items]
         files = [name for path in paths for name in self._state.resolve_files(path)]
-        return Release(deployment, self._identify_chart(), self._read_layers, files)
+        return GitOpsRelease(deployment, self._identify_chart(), self._read_layers, files)
 
     def _identify_chart(self) -> Chart:
         """Return the local chart's directory, the remote chart's identity, or None if the chart is unknown."""
@@ -142,7 +142,7 @@ class _HelmfileRelease:
         url = urls.get(alias)
         return identify_versioned_chart(name if url else chart, url, version)
 
-    def _list_values_entries(self) -> list[Node]:
+    def _list_values_entries(self) -> list[YamlCursor]:
         values = [
             self._expand_templates(item) if isinstance(item.value, str) else item
             for item in self._entry.get("values").items
@@ -151,7 +151,7 @@ class _HelmfileRelease:
 
     def _read_layers(self) -> Iterator[Layer]:
         """Yield the layers from `values`, `secrets`, `set` and `setString`, lowest precedence first."""
-        yield from self._find_unknown_sources()
+        yield from self._iter_unknown_layers()
         for item in self._list_values_entries():
             if item.unknown:
                 yield build_unknown_layer(item.value_span, item.unknown.reason)
@@ -168,7 +168,7 @@ class _HelmfileRelease:
         for item in self._entry.get("setString").items:
             yield from _read_assignment(item, is_string=True)
 
-    def _find_unknown_sources(self) -> Iterator[Layer]:
+    def _iter_unknown_layers(self) -> Iterator[Layer]:
         """Yield an unknown layer for each unevaluated template expression that may add values to the release."""
         lists = [self._entry.get(key) for key in ("values", "valuesTemplate", "set", "setTemplate", "setString")]
         for node in (self._entry, *lists):
@@ -177,7 +177,7 @@ class _HelmfileRelease:
             blocks = (block for block in node.document.unknown_blocks if block.path == node.path)
             yield from (build_unknown_layer(block.span, block.reason) for block in blocks)
 
-    def _read_values_file(self, name: str | None, path: Node) -> Iterator[Layer]:
+    def _read_values_file(self, name: str | None, path: YamlCursor) -> Iterator[Layer]:
         """Yield the layer for a values file, expanding `.gotmpl` templates. Skip a missing optional file."""
         text = self._repository.read_text(name) if name else None
         if name and text is not None and (name.endswith(".gotmpl") or "ref+" in text):
@@ -189,7 +189,7 @@ class _HelmfileRelease:
             yield read_file_layer(self._repository, name, path.value_span)
 
 
-def _read_assignment(item: Node, *, is_string: bool) -> Iterator[Layer]:
+def _read_assignment(item: YamlCursor, *, is_string: bool) -> Iterator[Layer]:
     """Yield the layer for a `set` or `setString` entry, or nothing if the entry's value is empty."""
     value, items = item.get("value"), item.get("values")
     if value.unknown or value.text:

@@ -6,14 +6,14 @@ from dataclasses import dataclass, field
 from itertools import pairwise
 from typing import Any
 
-from chartgen.discovery.documents import Document
+from chartgen.discovery.documents import AssembledDocument
 from chartgen.discovery.gitops.patches import merge_nodes
-from chartgen.discovery.gitops.releases import match_files
+from chartgen.discovery.gitops.releases import list_files_matching_glob
 from chartgen.discovery.gitops.substitution import replace_matches
 from chartgen.discovery.gitops.templates import expand_template
 from chartgen.discovery.repository import Repository, get_directory
 from chartgen.discovery.segments import Segment, TextFile
-from chartgen.discovery.yaml_nodes import Node, read_segments
+from chartgen.discovery.yaml_nodes import YamlCursor, read_segments
 
 # expanded later, for each release
 _RELEASE_FIELDS = {name: f"{{{{ .Release.{name} }}}}" for name in ("Name", "Namespace", "Chart")}
@@ -28,13 +28,13 @@ class HelmfileState:
     directory: str
     environment: str
     # the `values` that a parent helmfile passes
-    overrides: list[Node] = field(default_factory=list)
+    overrides: list[YamlCursor] = field(default_factory=list)
     # the documents of the helmfile and its bases, in order
-    parts: list[Node] = field(default_factory=list)
+    parts: list[YamlCursor] = field(default_factory=list)
     # the input of templates, as `.Values`
-    values: Node = field(default_factory=lambda: Node(Document("", [])).with_children({}))
+    values: YamlCursor = field(default_factory=lambda: YamlCursor(AssembledDocument("", [])).with_children({}))
 
-    def collect_items(self, key: str) -> list[Node]:
+    def collect_items(self, key: str) -> list[YamlCursor]:
         """Return the items of the top-level list `key` from every document of the helmfile."""
         return [item for part in self.parts for item in part.get(key).items]
 
@@ -47,10 +47,10 @@ class HelmfileState:
             "Release": release or _RELEASE_FIELDS,
         }
 
-    def resolve_files(self, path: Node) -> list[str | None]:
+    def resolve_files(self, path: YamlCursor) -> list[str | None]:
         """Return the files that a path or glob matches, or `[None]` if the path is remote or unknown."""
         name = self.repository.resolve(self.directory, path.text) if path.text and "::" not in path.text else None
-        return [*match_files(self.repository, name)] or [name] if name and "*" in name else [name]
+        return [*list_files_matching_glob(self.repository, name)] or [name] if name and "*" in name else [name]
 
     def expand_file(self, name: str, release: Any = None) -> list[Segment]:
         """Return a values file's segments, with `.gotmpl` templates expanded and secret references marked unknown."""
@@ -59,11 +59,15 @@ class HelmfileState:
             segments = expand_template(segments, self.build_context(release))
         return mark_secret_references_unknown(segments)
 
-    def read_values(self, entries: Iterable[Node]) -> Iterator[Node]:
+    def read_values(self, entries: Iterable[YamlCursor]) -> Iterator[YamlCursor]:
         """Yield the map for each entry of a helmfile `values` list, reading the entries that are file paths."""
         for entry in entries:
             names = filter(None, self.resolve_files(entry))
-            yield from [entry] if entry.entries else (Node(Document(name, self.expand_file(name))) for name in names)
+            yield from (
+                [entry]
+                if entry.entries
+                else (YamlCursor(AssembledDocument(name, self.expand_file(name))) for name in names)
+            )
 
     def load_file(self, name: str, parents: tuple[str, ...] = ()) -> None:
         """Load a helmfile's documents and bases. Each document is rendered with the values loaded before it."""
@@ -82,8 +86,10 @@ class HelmfileState:
                 # before 1.0, a second pass let a part use its own values
                 self.parts[-1] = self._render_document(name, segments)
 
-    def _render_document(self, name: str, segments: list[Segment]) -> Node:
-        return Node(Document(name, mark_secret_references_unknown(expand_template(segments, self.build_context()))))
+    def _render_document(self, name: str, segments: list[Segment]) -> YamlCursor:
+        return YamlCursor(
+            AssembledDocument(name, mark_secret_references_unknown(expand_template(segments, self.build_context())))
+        )
 
     def _merge_values(self) -> None:
         """Merge the top-level, environment and parent values into `self.values`."""
@@ -97,7 +103,11 @@ class HelmfileState:
 
 
 def load_states(
-    repository: Repository, name: str, environment: str, overrides: Iterable[Node] = (), parents: tuple[str, ...] = ()
+    repository: Repository,
+    name: str,
+    environment: str,
+    overrides: Iterable[YamlCursor] = (),
+    parents: tuple[str, ...] = (),
 ) -> Iterator[HelmfileState]:
     """Yield the state of a helmfile, and then the states of the helmfiles that it lists."""
     state = HelmfileState(repository, get_directory(name), environment, list(overrides))

@@ -6,7 +6,7 @@ from chartgen.discovery.deployment import Deployment, Discovery, Layer
 from chartgen.discovery.gitops.kubernetes_objects import KubernetesObject, ManifestReader
 from chartgen.discovery.gitops.overlays import OverlayBuilder
 from chartgen.discovery.gitops.releases import (
-    Release,
+    GitOpsRelease,
     collect_deployments,
     format_deployment_name,
     identify_versioned_chart,
@@ -15,7 +15,7 @@ from chartgen.discovery.gitops.substitution import Variables
 from chartgen.discovery.layers import build_unknown_layer, parse_assignment_layer
 from chartgen.discovery.repository import Repository
 from chartgen.discovery.segments import Segment
-from chartgen.discovery.yaml_nodes import Node, build_node_layers
+from chartgen.discovery.yaml_nodes import YamlCursor, build_node_layers
 
 
 def read_deployments(repository: Repository) -> Discovery:
@@ -26,7 +26,7 @@ def read_deployments(repository: Repository) -> Discovery:
     return collect_deployments(repository, releases, manifests.findings)
 
 
-def _read_release(item: KubernetesObject, objects: Sequence[KubernetesObject]) -> Release:
+def _read_release(item: KubernetesObject, objects: Sequence[KubernetesObject]) -> GitOpsRelease:
     """Return the release of a HelmChart, with the overrides from any matching HelmChartConfig."""
     spec = Variables().substitute_node(item.node.get("spec"))
     overrides = [
@@ -35,7 +35,7 @@ def _read_release(item: KubernetesObject, objects: Sequence[KubernetesObject]) -
         if (other.kind, other.name, other.namespace) == ("HelmChartConfig", item.name, item.namespace)
     ]
     namespace = spec.get("targetNamespace").text if spec.get("targetNamespace").is_set else item.namespace
-    return Release(
+    return GitOpsRelease(
         Deployment(
             "k3s",
             format_deployment_name("HelmChart", item.name),
@@ -48,7 +48,7 @@ def _read_release(item: KubernetesObject, objects: Sequence[KubernetesObject]) -
     )
 
 
-def _read_layers(spec: Node, overrides: Sequence[Node]) -> Iterator[Layer]:
+def _read_layers(spec: YamlCursor, overrides: Sequence[YamlCursor]) -> Iterator[Layer]:
     """Yield the layers from `valuesContent`, `values`, `valuesSecrets` and `set`, lowest precedence first."""
     for source in (spec, *overrides):
         yield from build_node_layers(source.get("valuesContent"))

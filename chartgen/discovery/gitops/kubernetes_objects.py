@@ -5,12 +5,12 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from itertools import pairwise
 
-from chartgen.discovery.documents import Document
+from chartgen.discovery.documents import AssembledDocument
 from chartgen.discovery.gitops.template_functions import UNKNOWN
 from chartgen.discovery.gitops.templates import expand_template
 from chartgen.discovery.repository import Repository, get_directory
 from chartgen.discovery.segments import TextFile
-from chartgen.discovery.yaml_nodes import Node
+from chartgen.discovery.yaml_nodes import YamlCursor
 from chartgen.findings import Finding, Span
 
 YAML_SUFFIXES = (".yaml", ".yml")
@@ -21,7 +21,7 @@ _TEMPLATE_SYNTAX = r"\{\{|\{%|[$%]\{|<%"
 class KubernetesObject:
     """A Kubernetes object after kustomize's patches, name prefixes, name suffixes and namespaces are applied."""
 
-    node: Node
+    node: YamlCursor
     kind: str
     name: str | None
     namespace: str | None
@@ -29,7 +29,7 @@ class KubernetesObject:
     original_name: str | None
 
     @classmethod
-    def from_node(cls, node: Node) -> "KubernetesObject":
+    def from_node(cls, node: YamlCursor) -> "KubernetesObject":
         name = node.get("metadata", "name").text
         return cls(node, node.get("kind").text or "", name, node.get("metadata", "namespace").text, name)
 
@@ -74,7 +74,7 @@ class ManifestReader:
     def _is_supported_kind(self, item: KubernetesObject) -> bool:
         return item.kind in self.groups and self.groups[item.kind] in (item.node.get("apiVersion").text or "")
 
-    def _parse_documents(self, name: str) -> Iterator[Node]:
+    def _parse_documents(self, name: str) -> Iterator[YamlCursor]:
         """Yield a file's documents of the kinds in `groups`, recording syntax errors in Consul releases."""
         file = TextFile(name, self.repository.read_text(name) or "")
         is_chart_template = self.repository.is_file(f"{get_directory(get_directory(name))}/Chart.yaml") and (
@@ -86,13 +86,13 @@ class ManifestReader:
             if not self._kind_pattern.search(text):
                 continue
             segments = file.make_segments(start, end)
-            document = Document(name, segments)
+            document = AssembledDocument(name, segments)
             if is_chart_template or (not document.is_valid and "{{" in text):
-                document = Document(name, expand_template(segments, UNKNOWN))
+                document = AssembledDocument(name, expand_template(segments, UNKNOWN))
             if (
                 not document.is_valid
                 and re.search(r"chart: *\S*consul", text)
                 and not re.search(_TEMPLATE_SYNTAX, text)
             ):
                 self.findings += document.findings
-            yield Node(document)
+            yield YamlCursor(document)

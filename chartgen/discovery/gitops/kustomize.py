@@ -8,14 +8,14 @@ from chartgen.discovery.gitops.kubernetes_objects import ManifestReader
 from chartgen.discovery.gitops.overlays import find_kustomizations
 from chartgen.discovery.gitops.releases import (
     Chart,
-    Release,
+    GitOpsRelease,
     collect_deployments,
     format_deployment_name,
     identify_versioned_chart,
 )
 from chartgen.discovery.layers import build_unknown_layer, read_file_layer
 from chartgen.discovery.repository import Repository, get_directory
-from chartgen.discovery.yaml_nodes import Node, build_node_layers, get_first_set, read_node
+from chartgen.discovery.yaml_nodes import YamlCursor, build_node_layers, get_first_nonempty_node, read_node
 from chartgen.findings import Finding
 
 _DEPRECATED_FIELDS = {
@@ -31,7 +31,7 @@ _DEPRECATED_FIELDS = {
 def read_deployments(repository: Repository) -> Discovery:
     """Return the Consul deployments that `helmCharts` entries and Helm chart generators declare."""
     kustomizations = {get_directory(name): name for name in find_kustomizations(repository)}
-    releases: list[Release] = []
+    releases: list[GitOpsRelease] = []
     findings: list[Finding] = []
     for name in kustomizations.values():
         if "helmChart" in (text := repository.read_text(name) or ""):
@@ -48,19 +48,19 @@ def read_deployments(repository: Repository) -> Discovery:
     return collect_deployments(repository, releases, [*findings, *generators.findings])
 
 
-def _get_field(entry: Node, name: str) -> Node:
+def _get_field(entry: YamlCursor, name: str) -> YamlCursor:
     """Return a field of a `helmCharts` entry, falling back to the field's deprecated name."""
-    return get_first_set(entry.get(name), entry.get(_DEPRECATED_FIELDS[name]))
+    return get_first_nonempty_node(entry.get(name), entry.get(_DEPRECATED_FIELDS[name]))
 
 
-def _read_release(repository: Repository, entry: Node, kustomization: Node) -> Release:
+def _read_release(repository: Repository, entry: YamlCursor, kustomization: YamlCursor) -> GitOpsRelease:
     """Return the release for one `helmCharts` entry or generator."""
     directory = get_directory(kustomization.document.name)
     release = entry.get("releaseName").text or (None if entry.get("nameTemplate").is_set else "release-name")
-    namespace = get_first_set(_get_field(entry, "namespace"), kustomization.get("namespace")).text
+    namespace = get_first_nonempty_node(_get_field(entry, "namespace"), kustomization.get("namespace")).text
     name = format_deployment_name("helmCharts", _get_field(entry, "name").text)
     files = (_get_field(entry, "valuesFile"), *entry.get("additionalValuesFiles").items)
-    return Release(
+    return GitOpsRelease(
         Deployment("kustomize", name, entry.span, release=release, namespace=namespace),
         _identify_chart(repository, entry, kustomization),
         lambda: _read_layers(repository, entry, directory),
@@ -68,10 +68,12 @@ def _read_release(repository: Repository, entry: Node, kustomization: Node) -> R
     )
 
 
-def _identify_chart(repository: Repository, entry: Node, kustomization: Node) -> Chart:
+def _identify_chart(repository: Repository, entry: YamlCursor, kustomization: YamlCursor) -> Chart:
     """Return the directory of the chart's local copy in `chartHome`, or else the remote chart's identity."""
     name, url, version = (_get_field(entry, field) for field in ("name", "repo", "version"))
-    home = get_first_set(entry.get("chartHome"), kustomization.get("helmGlobals", "chartHome")).text or "charts"
+    home = (
+        get_first_nonempty_node(entry.get("chartHome"), kustomization.get("helmGlobals", "chartHome")).text or "charts"
+    )
     if url.text and version.text:
         home += f"/{name.text}-{version.text}"
     directory = repository.resolve(get_directory(kustomization.document.name), f"{home}/{name.text}")
@@ -80,10 +82,10 @@ def _identify_chart(repository: Repository, entry: Node, kustomization: Node) ->
     return identify_versioned_chart(name.text, url.text, version)
 
 
-def _read_layers(repository: Repository, entry: Node, directory: str) -> Iterator[Layer]:
+def _read_layers(repository: Repository, entry: YamlCursor, directory: str) -> Iterator[Layer]:
     """Yield the layers from `valuesFile`, `valuesInline` and `additionalValuesFiles`, honoring `valuesMerge`."""
 
-    def read_file(path: Node) -> Layer:
+    def read_file(path: YamlCursor) -> Layer:
         return read_file_layer(repository, repository.resolve(directory, path.text or ""), path.value_span)
 
     path, inline = _get_field(entry, "valuesFile"), _get_field(entry, "valuesInline")

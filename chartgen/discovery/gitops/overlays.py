@@ -11,7 +11,7 @@ from chartgen.discovery.gitops.kubernetes_objects import KubernetesObject, Manif
 from chartgen.discovery.gitops.patches import apply_json_patch, merge_nodes, set_field
 from chartgen.discovery.repository import Repository, get_directory
 from chartgen.discovery.segments import Segment, TextFile
-from chartgen.discovery.yaml_nodes import Node, get_first_set, read_node, read_segments
+from chartgen.discovery.yaml_nodes import YamlCursor, get_first_nonempty_node, read_node, read_segments
 
 KUSTOMIZATION_NAMES = ("kustomization.yaml", "kustomization.yml", "Kustomization")
 _GENERATORS = {"configMapGenerator": "ConfigMap", "secretGenerator": "Secret"}
@@ -46,7 +46,7 @@ class OverlayBuilder:
             builds[name] = self._manifests.read_objects(name)
         return [objects for name, objects in builds.items() if objects and name not in self._included]
 
-    def build_flux_path(self, directory: str, spec: Node) -> Objects:
+    def build_flux_path(self, directory: str, spec: YamlCursor) -> Objects:
         """Return the objects that a Flux Kustomization with this `spec` applies from a directory.
 
         If the directory has no kustomization.yaml, all manifests below the directory are included.
@@ -95,17 +95,19 @@ class OverlayBuilder:
             for item in objects
         ]
 
-    def _add_components(self, objects: Objects, node: Node, directory: str, parents: tuple[str, ...] = ()) -> Objects:
+    def _add_components(
+        self, objects: Objects, node: YamlCursor, directory: str, parents: tuple[str, ...] = ()
+    ) -> Objects:
         for name in self._resolve_paths(directory, node.get("components").items):
             if name in self._kustomizations and name not in parents:
                 self._included.add(name)
                 objects = self._apply_kustomization(name, objects, (*parents, name))
         return objects
 
-    def _resolve_paths(self, directory: str, paths: Iterable[Node]) -> list[str]:
+    def _resolve_paths(self, directory: str, paths: Iterable[YamlCursor]) -> list[str]:
         return [name for path in paths if path.text and (name := self._repository.resolve(directory, path.text))]
 
-    def _run_generator(self, objects: Objects, kind: str, generator: Node, directory: str) -> Objects:
+    def _run_generator(self, objects: Objects, kind: str, generator: YamlCursor, directory: str) -> Objects:
         """Return `objects` with a generated ConfigMap or Secret added, merged or replaced, according to `behavior`."""
         name, data = generator.get("name").text, dict(self._read_generator_data(generator, directory))
         existing = next((item for item in objects if item.kind == kind and item.has_name(name)), None)
@@ -116,7 +118,7 @@ class OverlayBuilder:
             return [replace(item, node=node) if item is existing else item for item in objects]
         return [*objects, KubernetesObject(node, kind, name, generator.get("namespace").text, name)]
 
-    def _read_generator_data(self, generator: Node, directory: str) -> Iterator[tuple[str, Node]]:
+    def _read_generator_data(self, generator: YamlCursor, directory: str) -> Iterator[tuple[str, YamlCursor]]:
         """Yield (key, node) for each literal, env file entry and file of a ConfigMap or Secret generator."""
         for literal in generator.get("literals").items:
             key, _, text = (literal.text or "").partition("=")
@@ -136,7 +138,7 @@ class OverlayBuilder:
                 reference = file.with_scalar([Segment(name, file.value_span)])
                 yield key or PurePosixPath(path).name, file.with_children({"file": reference})
 
-    def _apply_patches(self, objects: Objects, node: Node, directory: str) -> Objects:
+    def _apply_patches(self, objects: Objects, node: YamlCursor, directory: str) -> Objects:
         fields = ("patchesStrategicMerge", "patches", "patchesJson6902")
         for entry in (entry for field in fields for entry in node.get(field).items):
             for patch in self._read_patches(entry, directory, is_needed=bool(objects)):
@@ -144,9 +146,9 @@ class OverlayBuilder:
                 objects = [item for item in patched if item]
         return objects
 
-    def _read_patches(self, entry: Node, directory: str, *, is_needed: bool) -> list[Node]:
+    def _read_patches(self, entry: YamlCursor, directory: str, *, is_needed: bool) -> list[YamlCursor]:
         """Parse an inline patch or a patch file, and record the file as included."""
-        content = get_first_set(entry.get("patch"), entry.get("path"), entry)
+        content = get_first_nonempty_node(entry.get("patch"), entry.get("path"), entry)
         if not isinstance(content.value, str):
             # Flux's deprecated fields hold patches as data
             return [content]
@@ -155,12 +157,12 @@ class OverlayBuilder:
             name = self._repository.resolve(directory, content.value) or ""
             self._included.add(name)
             segments = read_segments(self._repository, name)
-        return [Node(document) for document in parse_documents(name, segments)] if is_needed else []
+        return [YamlCursor(document) for document in parse_documents(name, segments)] if is_needed else []
 
 
-def _apply_patch(item: KubernetesObject, patch: Node, target: Node) -> KubernetesObject | None:
+def _apply_patch(item: KubernetesObject, patch: YamlCursor, target: YamlCursor) -> KubernetesObject | None:
     """Return the object after a patch, or None if the patch deletes it."""
-    if not (_is_patch_target(item, target) if target.is_set else _is_named_by(item, patch)):
+    if not (_is_patch_target(item, target) if target.is_set else _is_named_in_patch(item, patch)):
         return item
     if patch.get("$patch").text == "delete":
         return None
@@ -174,14 +176,14 @@ def _apply_patch(item: KubernetesObject, patch: Node, target: Node) -> Kubernete
     return replace(item, node=node, name=name, namespace=namespace)
 
 
-def _is_named_by(item: KubernetesObject, patch: Node) -> bool:
+def _is_named_in_patch(item: KubernetesObject, patch: YamlCursor) -> bool:
     """Return whether a patch's own kind, name and namespace identify an object."""
     named = KubernetesObject.from_node(patch)
     namespaces = (None, item.namespace, item.node.get("metadata", "namespace").text)
     return item.kind == named.kind and item.has_name(named.name) and named.namespace in namespaces
 
 
-def _is_patch_target(item: KubernetesObject, target: Node) -> bool:
+def _is_patch_target(item: KubernetesObject, target: YamlCursor) -> bool:
     """Return whether an object matches the kind, name, namespace and selectors of `target`."""
     metadata = item.node.get("metadata")
     candidates: dict[str, list[str | None]] = {
@@ -203,7 +205,7 @@ def _has_regex_match(pattern: str | None, texts: Iterable[str | None]) -> bool:
         return False
 
 
-def _is_selected_by_labels(selector: str | None, labels: Node) -> bool:
+def _is_selected_by_labels(selector: str | None, labels: YamlCursor) -> bool:
     """Return whether labels or annotations satisfy a Kubernetes label selector."""
     requirements = re.findall(r"(!?)([\w./-]+)\s*(?:(!=|==?|notin\b|in\b)\s*(\([^)]*\)|[^,]*))?", selector or "")
     for negation, key, operator, operand in requirements:
@@ -214,7 +216,7 @@ def _is_selected_by_labels(selector: str | None, labels: Node) -> bool:
     return True
 
 
-def _mark_replaced_fields_unknown(item: KubernetesObject, kustomization: Node) -> KubernetesObject:
+def _mark_replaced_fields_unknown(item: KubernetesObject, kustomization: YamlCursor) -> KubernetesObject:
     """Return an object in which the fields that kustomize's `replacements` overwrite are marked as unknown."""
     targets = (target for entry in kustomization.get("replacements").items for target in entry.get("targets").items)
     for target in targets:
@@ -226,6 +228,6 @@ def _mark_replaced_fields_unknown(item: KubernetesObject, kustomization: Node) -
     return item
 
 
-def _set_name_and_namespace(item: KubernetesObject, node: Node, namespace: Node) -> KubernetesObject:
+def _set_name_and_namespace(item: KubernetesObject, node: YamlCursor, namespace: YamlCursor) -> KubernetesObject:
     name = item.name and f"{node.get('namePrefix').text or ''}{item.name}{node.get('nameSuffix').text or ''}"
     return replace(item, name=name, namespace=namespace.text or item.namespace)

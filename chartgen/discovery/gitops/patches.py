@@ -4,11 +4,11 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from chartgen.discovery.segments import Segment
-from chartgen.discovery.yaml_nodes import Node
+from chartgen.discovery.yaml_nodes import YamlCursor
 from chartgen.findings import Span
 
 
-def merge_nodes(base: Node, patch: Node) -> Node:
+def merge_nodes(base: YamlCursor, patch: YamlCursor) -> YamlCursor:
     """Apply a merge patch. Maps merge recursively, null removes a key, and any other value replaces the old one."""
     if not isinstance(patch.value, Mapping):
         return patch
@@ -24,7 +24,7 @@ def merge_nodes(base: Node, patch: Node) -> Node:
     return (base if is_merged else patch).with_children(entries)
 
 
-def apply_json_patch(node: Node, operations: Node) -> Node:
+def apply_json_patch(node: YamlCursor, operations: YamlCursor) -> YamlCursor:
     """Apply the operations of a JSON patch (RFC 6902). The targets of `move` and `copy` become unknown."""
     for operation in operations.items:
         kind, path = operation.get("op").text, operation.get("path")
@@ -38,12 +38,14 @@ def apply_json_patch(node: Node, operations: Node) -> Node:
     return node
 
 
-def _split_pointer(pointer: Node) -> list[str]:
+def _split_pointer(pointer: YamlCursor) -> list[str]:
     """Split a JSON pointer such as `/spec/values` into unescaped keys."""
     return [key.replace("~1", "/").replace("~0", "~") for key in (pointer.text or "").removeprefix("/").split("/")]
 
 
-def set_field(node: Node, keys: Sequence[str], value: Node | None, key_span: Span, *, inserts: bool = False) -> Node:
+def set_field(
+    node: YamlCursor, keys: Sequence[str], value: YamlCursor | None, key_span: Span, *, inserts: bool = False
+) -> YamlCursor:
     """Return a copy of a node with the field at `keys` replaced, or removed if `value` is None.
 
     `key_span` is the location to record for new keys. With `inserts`, a list item is inserted instead of replaced.

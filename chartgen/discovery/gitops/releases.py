@@ -11,14 +11,14 @@ from chartgen.discovery.charts import ChartIdentity
 from chartgen.discovery.deployment import Deployment, Discovery, Layer
 from chartgen.discovery.local_charts import can_contain_consul, find_chart_uses
 from chartgen.discovery.repository import Repository
-from chartgen.discovery.yaml_nodes import Node
+from chartgen.discovery.yaml_nodes import YamlCursor
 from chartgen.findings import Finding
 
 # a remote chart, the directory of a local chart, or None if the repository does not say which chart it is
 Chart = ChartIdentity | str | None
 
 
-class Release(NamedTuple):
+class GitOpsRelease(NamedTuple):
     """A Helm release of any chart, as a GitOps tool declares it."""
 
     # the release's name and location; the layers and chart version are added later
@@ -31,7 +31,7 @@ class Release(NamedTuple):
 
 
 def collect_deployments(
-    repository: Repository, releases: Iterable[Release], findings: Iterable[Finding] = ()
+    repository: Repository, releases: Iterable[GitOpsRelease], findings: Iterable[Finding] = ()
 ) -> Discovery:
     """Return the distinct Consul deployments in `releases`, and the values files of other charts."""
     deployments: dict[str, Deployment] = {}
@@ -45,7 +45,7 @@ def collect_deployments(
     return Discovery(tuple(deployments.values()), frozenset(foreign_files), tuple(findings))
 
 
-def _build_deployments(repository: Repository, release: Release) -> Iterator[Deployment]:
+def _build_deployments(repository: Repository, release: GitOpsRelease) -> Iterator[Deployment]:
     """Yield a deployment for each instance of HashiCorp's chart that a release installs."""
     deployment, chart, read_layers, values_files = release
     files = deployment.files.union(filter(None, values_files))
@@ -81,7 +81,7 @@ def format_deployment_name(kind: str, name: str | None) -> str:
     return f"{kind}/{name}" if name else kind
 
 
-def identify_versioned_chart(name: str | None, url: str | None, version: Node) -> ChartIdentity | None:
+def identify_versioned_chart(name: str | None, url: str | None, version: YamlCursor) -> ChartIdentity | None:
     """Identify a chart in a Helm or OCI repository, with the version or range in `version`. Return None if unnamed."""
     if not name:
         return None
@@ -91,7 +91,7 @@ def identify_versioned_chart(name: str | None, url: str | None, version: Node) -
     return identity._replace(version=charts.normalize_version(version.text), version_span=version.value_span)
 
 
-def identify_git_chart(repository: Repository, url: str | None, path: Node, revision: Node) -> Chart:
+def identify_git_chart(repository: Repository, url: str | None, path: YamlCursor, revision: YamlCursor) -> Chart:
     """Identify the chart at a path in a Git repository.
 
     Return an identity for HashiCorp's own repositories, the directory if the chart exists locally, an uncertain
@@ -121,7 +121,7 @@ def find_path_from_root(repository: Repository, path: str, referrer: str) -> str
     return next((name for name in names if repository.is_file(name) or repository.is_directory(name)), None)
 
 
-def match_files(repository: Repository, pattern: str) -> list[str]:
+def list_files_matching_glob(repository: Repository, pattern: str) -> list[str]:
     """Return the repository's files that match a glob."""
     expression = compile_glob(pattern)
     return [name for name in repository.files if expression.fullmatch(name)]

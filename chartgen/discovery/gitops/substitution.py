@@ -4,9 +4,9 @@ import re
 from collections.abc import Callable, Iterable, Mapping
 from typing import NamedTuple
 
-from chartgen.discovery.documents import Document
+from chartgen.discovery.documents import AssembledDocument
 from chartgen.discovery.segments import AssembledText, Segment
-from chartgen.discovery.yaml_nodes import Node
+from chartgen.discovery.yaml_nodes import YamlCursor
 from chartgen.findings import Span
 
 _VARIABLE = r"\$(\$?)\{(\w+)(?:(:?[=-])([^{}]*)|([^{}]*))\}"
@@ -22,17 +22,17 @@ class Variables(NamedTuple):
     def substitute_text(self, segments: Iterable[Segment]) -> list[Segment]:
         return replace_matches(segments, _VARIABLE, self._look_up_variable)
 
-    def substitute_node(self, node: Node) -> Node:
+    def substitute_node(self, node: YamlCursor) -> YamlCursor:
         return node.rewrite_strings("${", self._substitute_scalar)
 
-    def _substitute_scalar(self, node: Node) -> Node:
+    def _substitute_scalar(self, node: YamlCursor) -> YamlCursor:
         """Substitute the variables in a string, and parse a single-line result as YAML."""
         segments = self.substitute_text(node.segments)
         string = node.with_scalar(segments)
         if string.unknown or "\n" in string.value:
             return string
         # kustomize drops the quotes of "${N}" before the substitution, so the result is parsed as YAML
-        parsed = Node(Document(node.document.name, segments))
+        parsed = YamlCursor(AssembledDocument(node.document.name, segments))
         if parsed.entries or parsed.items or not parsed.is_set:
             return node.with_scalar([Segment(None, node.value_span, "a variable expands to a map, a list or nothing")])
         return node.with_scalar(segments, parsed.value)

@@ -5,7 +5,7 @@ from typing import Any
 
 import yaml
 
-from chartgen.discovery.yaml_nodes import Node
+from chartgen.discovery.yaml_nodes import YamlCursor
 from chartgen.gotemplate.chart_functions import call_chart_function
 from chartgen.gotemplate.errors import HelmExecutionError, NotEvaluableError
 from chartgen.gotemplate.values import format_go_scalar
@@ -18,12 +18,14 @@ _OPTIONAL_VARIABLE = object()
 
 def is_unknown(value: Any) -> bool:
     """Return whether a value itself is unknown. A map or list with unknown items does not count."""
-    return value is UNKNOWN or value is _OPTIONAL_VARIABLE or (isinstance(value, Node) and value.unknown is not None)
+    return (
+        value is UNKNOWN or value is _OPTIONAL_VARIABLE or (isinstance(value, YamlCursor) and value.unknown is not None)
+    )
 
 
 def unwrap_node(value: Any) -> Any:
     """Return the plain data of a node. Any other value is returned as it is."""
-    if not isinstance(value, Node):
+    if not isinstance(value, YamlCursor):
         return value
     if isinstance(value.value, Mapping):
         return {key: unwrap_node(entry) for key, entry in value.entries.items()}
@@ -35,7 +37,7 @@ def unwrap_node(value: Any) -> Any:
 def get_field(value: Any, keys: Iterable[str]) -> Any:
     """Return the nested value at `keys`, or `UNKNOWN` if it is missing, because a flag or secret may supply it."""
     for key in keys:
-        entries = value.entries if isinstance(value, Node) else value
+        entries = value.entries if isinstance(value, YamlCursor) else value
         value = entries.get(key, UNKNOWN) if isinstance(entries, Mapping) else UNKNOWN
     return value
 
@@ -51,12 +53,12 @@ def call_template_function(name: str, arguments: Sequence[Any]) -> Any:
             return value
         case "index", [value, *keys] if all(isinstance(unwrap_node(key), str) for key in keys):
             return get_field(value, map(unwrap_node, keys))
-        case "get" | "getOrNil", [str(path), *defaults, Node() as node]:
+        case "get" | "getOrNil", [str(path), *defaults, YamlCursor() as node]:
             value = get_field(node, path.split("."))
             has_default = name == "getOrNil" or defaults
             return next(iter(defaults), None) if value is UNKNOWN and has_default else value
     plain_arguments = [unwrap_node(argument) for argument in arguments]
-    if any(isinstance(value, Node) or is_unknown(value) for _, value in tree.walk_tree(plain_arguments)):
+    if any(isinstance(value, YamlCursor) or is_unknown(value) for _, value in tree.walk_tree(plain_arguments)):
         return UNKNOWN
     try:
         return _call_with_known_arguments(name, plain_arguments)

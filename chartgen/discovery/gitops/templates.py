@@ -13,7 +13,7 @@ from chartgen.discovery.gitops.template_functions import (
     unwrap_node,
 )
 from chartgen.discovery.segments import AssembledText, Segment
-from chartgen.discovery.yaml_nodes import Node
+from chartgen.discovery.yaml_nodes import YamlCursor
 from chartgen.findings import Span
 from chartgen.gotemplate import nodes as go
 from chartgen.gotemplate.errors import GoTemplateSyntaxError
@@ -64,7 +64,7 @@ class _TemplateExpander:
         value, span = self._evaluate_pipeline(node.pipeline, dot), self._locate_action(node.at)
         if node.pipeline.variables:
             self._variables[node.pipeline.variables[0]] = value
-        elif isinstance(value, Node) and value.text is not None:
+        elif isinstance(value, YamlCursor) and value.text is not None:
             yield value.segment
         elif isinstance(value, (str, int, float)):
             yield Segment(format_go_scalar(value), span)
@@ -143,7 +143,7 @@ def _walk_nodes(nodes: Sequence[go.Node]) -> Iterator[go.Node]:
 
 def _list_entries(value: Any) -> list[tuple[Any, Any]]:
     """Return the keys and items over which `range` iterates."""
-    if isinstance(value, Node):
+    if isinstance(value, YamlCursor):
         value = value.entries or value.items
     if isinstance(value, Mapping):
         return sorted(value.items(), key=lambda entry: str(entry[0]))

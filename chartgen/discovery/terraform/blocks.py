@@ -6,14 +6,14 @@ from typing import NamedTuple
 
 from chartgen.discovery.terraform.expressions import evaluate_expression
 from chartgen.discovery.terraform.scope import Scope
-from chartgen.discovery.terraform.syntax import Block, Node
+from chartgen.discovery.terraform.syntax import Block, HclNode
 from chartgen.discovery.terraform.value import Entry, NotKnownError, SetItems, Value, make_object, make_unknown
 
 # a block with more instances is treated as if their number were unknown
 MAX_INSTANCES = 500
 
 
-class Instance(NamedTuple):
+class BlockInstance(NamedTuple):
     """One instance of a block that may have `count` or `for_each`."""
 
     scope: Scope
@@ -28,36 +28,36 @@ class Instance(NamedTuple):
         return "" if self.key is None else f"[{json.dumps(self.key, ensure_ascii=False)}]"
 
 
-def expand_instances(block: Block, scope: Scope) -> list[Instance]:
+def expand_instances(block: Block, scope: Scope) -> list[BlockInstance]:
     """Return the instances of a resource or module call."""
     if "for_each" in block.attributes:
         return _expand_for_each(block.attributes["for_each"], "each", scope)
     if "count" not in block.attributes:
-        return [Instance(scope)]
+        return [BlockInstance(scope)]
     count = evaluate_expression(block.attributes["count"], scope)
 
     def bind_index(index: Value) -> Scope:
         return scope.bind_names({"count": make_object({"index": index}, count.location)})
 
     try:
-        number = _require_instance_limit(int(count.as_number()))
+        number = _enforce_instance_limit(int(count.as_number()))
     except NotKnownError as error:
-        return [Instance(bind_index(make_unknown(str(error), count.location)), reason=str(error))]
-    return [Instance(bind_index(Value(index, count.location)), index) for index in range(number)]
+        return [BlockInstance(bind_index(make_unknown(str(error), count.location)), reason=str(error))]
+    return [BlockInstance(bind_index(Value(index, count.location)), index) for index in range(number)]
 
 
-def expand_nested_blocks(parent: Block, block_type: str, scope: Scope) -> Iterator[tuple[Block, Instance]]:
+def expand_nested_blocks(parent: Block, block_type: str, scope: Scope) -> Iterator[tuple[Block, BlockInstance]]:
     """Yield the nested blocks of a type in order, including those that `dynamic` blocks generate."""
     for block in parent.blocks:
         if block.type == block_type:
-            yield block, Instance(scope)
+            yield block, BlockInstance(scope)
         elif block.generated_type == block_type and "for_each" in block.attributes:
             iterator = block.attributes["iterator"].text if "iterator" in block.attributes else block_type
             for instance in _expand_for_each(block.attributes["for_each"], iterator, scope):
                 yield from ((content, instance) for content in block.select("content"))
 
 
-def _expand_for_each(expression: Node, iterator: str, scope: Scope) -> list[Instance]:
+def _expand_for_each(expression: HclNode, iterator: str, scope: Scope) -> list[BlockInstance]:
     """Return an instance for each entry of a `for_each` collection, or one instance if it is unknown."""
     collection = evaluate_expression(expression, scope)
 
@@ -66,19 +66,19 @@ def _expand_for_each(expression: Node, iterator: str, scope: Scope) -> list[Inst
 
     try:
         entries = collection.as_entries()
-        _require_instance_limit(len(entries))
+        _enforce_instance_limit(len(entries))
     except NotKnownError as error:
         unknown = make_unknown(str(error), expression.location)
-        return [Instance(bind_entry(Entry(unknown, unknown)), reason=str(error))]
+        return [BlockInstance(bind_entry(Entry(unknown, unknown)), reason=str(error))]
     is_keyed = isinstance(collection.data, dict | SetItems)
     keys = [entry.key.as_plain() if is_keyed else None for entry in entries]
     return [
-        Instance(bind_entry(entry), key if isinstance(key, str) else None)
+        BlockInstance(bind_entry(entry), key if isinstance(key, str) else None)
         for key, entry in zip(keys, entries, strict=True)
     ]
 
 
-def _require_instance_limit(count: int) -> int:
+def _enforce_instance_limit(count: int) -> int:
     if count > MAX_INSTANCES:
         raise NotKnownError("the block has too many instances to evaluate")
     return count

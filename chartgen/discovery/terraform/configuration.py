@@ -6,8 +6,8 @@ from dataclasses import dataclass, field
 from pathlib import PurePosixPath
 
 from chartgen.discovery.repository import Repository, get_directory
-from chartgen.discovery.terraform.syntax import Block, HclSyntaxError, Node, parse_file
-from chartgen.discovery.terraform.text import Document
+from chartgen.discovery.terraform.syntax import Block, HclNode, HclSyntaxError, parse_file
+from chartgen.discovery.terraform.text import RedactedTextFile
 from chartgen.findings import Finding, Span
 
 _SUFFIXES = (".tf", ".tofu")
@@ -25,7 +25,7 @@ class ModuleFiles:
     names: list[str] = field(default_factory=list)
     # keyed by type and labels, such as `("variable", "name")`
     blocks: dict[tuple[str, ...], Block] = field(default_factory=dict)
-    locals: dict[str, Node] = field(default_factory=dict)
+    locals: dict[str, HclNode] = field(default_factory=dict)
 
     def add_file(self, file: Block) -> None:
         """Add a file's declarations. A repeated block overrides the attributes and block types that it sets."""
@@ -50,15 +50,15 @@ class Configuration:
     def __init__(self, repository: Repository) -> None:
         self.repository = repository
         self.findings: list[Finding] = []
-        self._documents: dict[str, Document] = {}
+        self._documents: dict[str, RedactedTextFile] = {}
         self._files: dict[str, Block | None] = {}
         self._modules: dict[str, ModuleFiles] = {}
 
-    def read_document(self, name: str) -> Document | None:
+    def read_document(self, name: str) -> RedactedTextFile | None:
         """Return a file's text, or None if it cannot be read."""
         text = self.repository.read_text(name)
         if text is not None and name not in self._documents:
-            self._documents[name] = Document(name, text)
+            self._documents[name] = RedactedTextFile(name, text)
         return self._documents.get(name)
 
     def parse_hcl_file(self, name: str) -> Block | None:

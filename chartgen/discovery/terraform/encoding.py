@@ -16,35 +16,35 @@ _UNPRINTABLE = r"[\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]"
 
 def encode_yaml(_call: Location, value: Value) -> Value:
     """Encode a value in Terraform's block style, with quoted keys and strings."""
-    return Value(Text(tuple(_write_yaml(value, ""))), value.location)
+    return Value(Text(tuple(_iter_yaml_pieces(value, ""))), value.location)
 
 
 def encode_json(_call: Location, value: Value) -> Value:
-    return Value(Text(tuple(_write_json(value))), value.location)
+    return Value(Text(tuple(_iter_json_pieces(value))), value.location)
 
 
-def _write_yaml(value: Value, indent: str) -> Iterator[Piece]:
+def _iter_yaml_pieces(value: Value, indent: str) -> Iterator[Piece]:
     """Yield the pieces of a value's YAML encoding, ending in a newline. `indent` precedes every line but the first."""
     if not isinstance(value.data, list | dict) or not value.data:
-        yield from (*_write_json(value), Piece("\n", value.location))
+        yield from (*_iter_json_pieces(value), Piece("\n", value.location))
         return
     for index, (key, item) in enumerate(value.as_entries()):
         if index:
             yield Piece(indent, key.location)
         if isinstance(value.data, list):
             yield Piece("- ", item.location)
-            yield from _write_yaml(item, indent + "  ")
+            yield from _iter_yaml_pieces(item, indent + "  ")
             continue
         inner = indent if isinstance(item.data, list) else indent + "  "
         is_block = isinstance(item.data, list | dict) and item.data
-        yield from (_write_scalar(key), Piece(f":\n{inner}" if is_block else ": ", key.location))
-        yield from _write_yaml(item, inner)
+        yield from (_encode_scalar(key), Piece(f":\n{inner}" if is_block else ": ", key.location))
+        yield from _iter_yaml_pieces(item, inner)
 
 
-def _write_json(value: Value) -> Iterator[Piece]:
+def _iter_json_pieces(value: Value) -> Iterator[Piece]:
     """Yield the pieces of a value's compact JSON encoding."""
     if not isinstance(value.data, list | dict):
-        yield _write_scalar(value, escaped=f"[<>&]|{_UNPRINTABLE}")
+        yield _encode_scalar(value, escaped=f"[<>&]|{_UNPRINTABLE}")
         return
     is_map = isinstance(value.data, dict)
     yield Piece("{" if is_map else "[", value.location)
@@ -52,12 +52,12 @@ def _write_json(value: Value) -> Iterator[Piece]:
         if index:
             yield Piece(",", value.location)
         if is_map:
-            yield from (_write_scalar(key), Piece(":", key.location))
-        yield from _write_json(item)
+            yield from (_encode_scalar(key), Piece(":", key.location))
+        yield from _iter_json_pieces(item)
     yield Piece("}" if is_map else "]", value.location)
 
 
-def _write_scalar(value: Value, escaped: str = _UNPRINTABLE) -> Piece:
+def _encode_scalar(value: Value, escaped: str = _UNPRINTABLE) -> Piece:
     if value.reason:
         return Piece(UNKNOWN_TEXT, value.location, value.reason)
     text = json.dumps(value.data.string if isinstance(value.data, Text) else value.data, ensure_ascii=False)

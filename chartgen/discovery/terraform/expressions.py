@@ -6,7 +6,7 @@ import operator
 from collections.abc import Callable, Iterator, Sequence
 
 from chartgen.discovery.terraform.scope import Function, Scope
-from chartgen.discovery.terraform.syntax import Node
+from chartgen.discovery.terraform.syntax import HclNode
 from chartgen.discovery.terraform.templates import render_inline_template
 from chartgen.discovery.terraform.text import Guard, Location, Text
 from chartgen.discovery.terraform.value import Entry, NotKnownError, Opaque, Value, make_string, normalize_number
@@ -22,7 +22,7 @@ _COMPARISONS = {"<": operator.lt, "<=": operator.le, ">": operator.gt, ">=": ope
 _BINARY_OPERATORS = (*_ARITHMETIC, *_COMPARISONS, "==", "!=", "&&", "||")
 
 
-def evaluate_expression(node: Node, scope: Scope) -> Value:
+def evaluate_expression(node: HclNode, scope: Scope) -> Value:
     """Evaluate an expression. The result is unknown if it depends on anything unknown, or if Terraform would fail."""
     node = node.unwrap()
     try:
@@ -45,22 +45,22 @@ def get_item(collection: Value, key: Value, location: Location) -> Value:
     raise NotKnownError("the attribute or index does not exist", is_error=True)
 
 
-def _reject_syntax(_node: Node, _scope: Scope) -> Value:
+def _reject_syntax(_node: HclNode, _scope: Scope) -> Value:
     raise NotKnownError("chartgen does not evaluate this kind of expression")
 
 
-def _evaluate_name(node: Node, scope: Scope) -> Value:
+def _evaluate_name(node: HclNode, scope: Scope) -> Value:
     return scope.names.get(node.text) or scope.resolve(node.text, node.location)
 
 
-def _evaluate_term(nodes: Sequence[Node], scope: Scope) -> Value:
+def _evaluate_term(nodes: Sequence[HclNode], scope: Scope) -> Value:
     """Evaluate an operand followed by attribute accesses, indexes and splats, such as `a.b[0]`."""
     operand, steps = (nodes[1], nodes[3:]) if nodes[0].type == "(" else (nodes[0], nodes[1:])
     location = nodes[0].location._replace(end=nodes[-1].location.end)
     return _apply_accessors(evaluate_expression(operand, scope), steps, scope, location)
 
 
-def _apply_accessors(value: Value, steps: Sequence[Node], scope: Scope, location: Location) -> Value:
+def _apply_accessors(value: Value, steps: Sequence[HclNode], scope: Scope, location: Location) -> Value:
     for step in steps:
         try:
             value = _apply_accessor(value, step, scope, location)
@@ -69,7 +69,7 @@ def _apply_accessors(value: Value, steps: Sequence[Node], scope: Scope, location
     return value
 
 
-def _apply_accessor(value: Value, step: Node, scope: Scope, location: Location) -> Value:
+def _apply_accessor(value: Value, step: HclNode, scope: Scope, location: Location) -> Value:
     """Apply one attribute access, index or splat to a value."""
     if step.type == "get_attr":
         return get_item(value, make_string(step.children[-1].text, step.location), location)
@@ -94,12 +94,12 @@ def _apply_accessor(value: Value, step: Node, scope: Scope, location: Location) 
     return _apply_accessors(result, steps[end:], scope, location)
 
 
-def _evaluate_unary(node: Node, scope: Scope) -> Value:
+def _evaluate_unary(node: HclNode, scope: Scope) -> Value:
     operand = _evaluate_term(node.children[1:], scope)
     return Value(not operand.as_bool() if node.children[0].type == "!" else -operand.as_number(), node.location)
 
 
-def _evaluate_binary(node: Node, scope: Scope) -> Value:
+def _evaluate_binary(node: HclNode, scope: Scope) -> Value:
     """Evaluate an arithmetic, comparison or logical operator."""
     index = node.children.index(node.select(*_BINARY_OPERATORS)[0])
     symbol = node.children[index].type
@@ -117,7 +117,7 @@ def _evaluate_binary(node: Node, scope: Scope) -> Value:
     return Value(normalize_number(_ARITHMETIC[symbol](left.as_number(), right.as_number())), node.location)
 
 
-def _evaluate_conditional(node: Node, scope: Scope) -> Value:
+def _evaluate_conditional(node: HclNode, scope: Scope) -> Value:
     """Evaluate `condition ? a : b`, including chained conditionals."""
     # tree-sitter nests `a ? b : c ? d : e` to the left, but Terraform nests it to the right
     operands = node.select("expression")
@@ -126,7 +126,7 @@ def _evaluate_conditional(node: Node, scope: Scope) -> Value:
     return _choose_branch(operands, scope, node.location)
 
 
-def _choose_branch(operands: Sequence[Node], scope: Scope, location: Location) -> Value:
+def _choose_branch(operands: Sequence[HclNode], scope: Scope, location: Location) -> Value:
     """Evaluate a chain of conditionals whose operands are `condition, result, …, default`.
 
     If a condition is unknown and both results are strings, return both results, each with a guard.
@@ -146,7 +146,7 @@ def _choose_branch(operands: Sequence[Node], scope: Scope, location: Location) -
     )
 
 
-def _evaluate_object(node: Node, scope: Scope) -> Value:
+def _evaluate_object(node: HclNode, scope: Scope) -> Value:
     entries = {}
     for element in node.select("object_elem"):
         key_node, value_node = element.select("expression")
@@ -156,7 +156,7 @@ def _evaluate_object(node: Node, scope: Scope) -> Value:
     return Value(entries, node.location)
 
 
-def _iter_loop_scopes(node: Node, scope: Scope) -> Iterator[Scope]:
+def _iter_loop_scopes(node: HclNode, scope: Scope) -> Iterator[Scope]:
     """Yield the scope of each iteration of a `for` expression that passes its condition."""
     header = node.select("for_intro")[0]
     conditions = [condition.children[-1] for condition in node.select("for_cond")]
@@ -166,14 +166,14 @@ def _iter_loop_scopes(node: Node, scope: Scope) -> Iterator[Scope]:
             yield inner
 
 
-def _evaluate_for_list(node: Node, scope: Scope) -> Value:
+def _evaluate_for_list(node: HclNode, scope: Scope) -> Value:
     return Value(
         [evaluate_expression(node.select("expression")[0], inner) for inner in _iter_loop_scopes(node, scope)],
         node.location,
     )
 
 
-def _evaluate_for_map(node: Node, scope: Scope) -> Value:
+def _evaluate_for_map(node: HclNode, scope: Scope) -> Value:
     if node.select("ellipsis"):
         return _reject_syntax(node, scope)
     key_node, value_node = node.select("expression")
@@ -184,7 +184,7 @@ def _evaluate_for_map(node: Node, scope: Scope) -> Value:
     return Value(entries, node.location)
 
 
-def _evaluate_call(node: Node, scope: Scope) -> Value:
+def _evaluate_call(node: HclNode, scope: Scope) -> Value:
     """Evaluate a function call. Raise `NotKnownError` if the function is not supported."""
     name = node.children[0].text
     nodes = [child for arguments in node.select("function_arguments") for child in arguments.children]
@@ -208,11 +208,11 @@ def _can_take_arguments(function: Function, argument_count: int) -> bool:
     return True
 
 
-def _evaluate_template(node: Node, scope: Scope) -> Value:
+def _evaluate_template(node: HclNode, scope: Scope) -> Value:
     return render_inline_template(node, scope, evaluate_expression)
 
 
-_EVALUATORS: dict[str, Callable[[Node, Scope], Value]] = {
+_EVALUATORS: dict[str, Callable[[HclNode, Scope], Value]] = {
     "null_lit": lambda node, _: Value(None, node.location),
     "bool_lit": lambda node, _: Value(node.text == "true", node.location),
     "numeric_lit": lambda node, _: Value(make_string(node.text, node.location).as_number(), node.location),

@@ -6,7 +6,7 @@ from dataclasses import replace
 from functools import partial
 from typing import NamedTuple
 
-from chartgen.discovery.terraform.blocks import Instance, expand_instances
+from chartgen.discovery.terraform.blocks import BlockInstance, expand_instances
 from chartgen.discovery.terraform.expressions import evaluate_expression
 from chartgen.discovery.terraform.resources import read_resource_attribute
 from chartgen.discovery.terraform.scope import Scope
@@ -19,18 +19,18 @@ from chartgen.discovery.terraform.workspace import Workspace
 MAX_MODULE_DEPTH = 20
 
 
-class Call(NamedTuple):
+class ModuleCall(NamedTuple):
     """One instance of a `module` block."""
 
     parent: "Module"
     block: Block
-    instance: Instance
+    instance: BlockInstance
 
 
 class Module:
     """One instance of a Terraform module, whose variables, locals and resources are evaluated on first use."""
 
-    def __init__(self, workspace: Workspace, directory: str, call: Call | None = None) -> None:
+    def __init__(self, workspace: Workspace, directory: str, call: ModuleCall | None = None) -> None:
         self.workspace, self.directory, self._call = workspace, directory, call
         self.files = workspace.configuration.load_module(directory)
         self.scope: Scope = replace(workspace.scope, resolve=self._resolve_name)
@@ -78,11 +78,11 @@ class Module:
         if (block := self.files.blocks.get(("variable", name))) is None:
             raise NotKnownError(f"var.{name} is not declared")
         value = self._find_argument(name)
-        if value is None or (value.data is None and _is_set_to(block, "nullable", "false")):
+        if value is None or (value.data is None and _has_literal_attribute(block, "nullable", "false")):
             if "default" not in block.attributes:
                 raise NotKnownError(f"var.{name} has no value in the repository")
             value = evaluate_expression(block.attributes["default"], self.workspace.scope)
-        is_sensitive = any(_is_set_to(block, flag, "true") for flag in ("sensitive", "ephemeral"))
+        is_sensitive = any(_has_literal_attribute(block, flag, "true") for flag in ("sensitive", "ephemeral"))
         if "type" in block.attributes:
             value = convert_to_type(value, block.attributes["type"], self.workspace.scope)
         return redact_value(value) if is_sensitive else value
@@ -115,15 +115,15 @@ class Module:
             return Value(entries, location)
         return Value([*objects.values()], location) if "count" in block.attributes else objects[None]
 
-    def _read_output(self, block: Block, instance: Instance, name: str, _location: Location) -> Value:
+    def _read_output(self, block: Block, instance: BlockInstance, name: str, _location: Location) -> Value:
         """Evaluate a child module's output. Raise `NotKnownError` if the module is remote or has no such output."""
         if directory := self.find_child_directory(block):
-            child = Module(self.workspace, directory, Call(self, block, instance))
+            child = Module(self.workspace, directory, ModuleCall(self, block, instance))
             self.workspace.reads.files.update(child.files.names)
             output = child.files.blocks.get(("output", name))
             if output and "value" in output.attributes:
                 value = evaluate_expression(output.attributes["value"], child.scope)
-                return redact_value(value) if _is_set_to(output, "sensitive", "true") else value
+                return redact_value(value) if _has_literal_attribute(output, "sensitive", "true") else value
         raise NotKnownError(f"module.{block.labels[0]}.{name} is known only when Terraform runs")
 
 
@@ -132,5 +132,5 @@ def _make_lazy_object(name: str, get_attribute: Callable[[str, Location], Value]
     return Value(Opaque(f"{name} is known only when Terraform runs", get_attribute=get_attribute), location)
 
 
-def _is_set_to(block: Block, attribute: str, literal: str) -> bool:
+def _has_literal_attribute(block: Block, attribute: str, literal: str) -> bool:
     return attribute in block.attributes and block.attributes[attribute].text == literal

@@ -9,8 +9,8 @@ from typing import Any
 
 from chartgen.discovery.deployment import Discovery
 from chartgen.discovery.repository import Repository, get_directory
-from chartgen.discovery.terraform.releases import ARGUMENTS, Release, build_deployment, identify_chart
-from chartgen.discovery.terraform.text import Document, Location
+from chartgen.discovery.terraform.releases import ARGUMENTS, TerraformRelease, build_deployment, identify_chart
+from chartgen.discovery.terraform.text import Location, RedactedTextFile
 from chartgen.discovery.terraform.value import Value, make_object, make_string, make_unknown
 from chartgen.values import tree
 
@@ -32,7 +32,7 @@ def read_plan(repository: Repository, name: str, text: str) -> Discovery | None:
     return Discovery(tuple(filter(None, deployments)))
 
 
-def _read_release(name: str, resource: Any) -> Release | None:
+def _read_release(name: str, resource: Any) -> TerraformRelease | None:
     """Return the release for a `resource_changes` entry, or None unless it is a `helm_release` that will exist."""
     change = _get_entry(resource, "change")
     after, unknown, sensitive = (_get_entry(change, key) for key in ("after", "after_unknown", "after_sensitive"))
@@ -45,7 +45,7 @@ def _read_release(name: str, resource: Any) -> Release | None:
         )
         for key in ARGUMENTS
     }
-    return Release(address, Location(Document(name, ""), 0, 0), arguments, get_directory(name))
+    return TerraformRelease(address, Location(RedactedTextFile(name, ""), 0, 0), arguments, get_directory(name))
 
 
 def _convert_plan_value(label: str, data: Any, unknown: Any, sensitive: Any, depth: int = 0) -> Value:
@@ -74,7 +74,7 @@ def _convert_plan_value(label: str, data: Any, unknown: Any, sensitive: Any, dep
 
 
 def _make_location(label: str, text: str) -> Location:
-    return Location(Document(f"<{label}>", text), 0, len(text))
+    return Location(RedactedTextFile(f"<{label}>", text), 0, len(text))
 
 
 def _get_entry(data: Any, key: str | int) -> Any:

@@ -5,11 +5,11 @@ from dataclasses import replace
 
 from chartgen.discovery.deployment import Deployment, Discovery
 from chartgen.discovery.repository import Repository
-from chartgen.discovery.terraform.blocks import Instance, expand_instances, expand_nested_blocks
+from chartgen.discovery.terraform.blocks import BlockInstance, expand_instances, expand_nested_blocks
 from chartgen.discovery.terraform.configuration import Configuration
 from chartgen.discovery.terraform.expressions import evaluate_expression
-from chartgen.discovery.terraform.modules import Call, Module
-from chartgen.discovery.terraform.releases import ARGUMENTS, Release, build_deployments, identify_chart
+from chartgen.discovery.terraform.modules import Module, ModuleCall
+from chartgen.discovery.terraform.releases import ARGUMENTS, TerraformRelease, build_deployments, identify_chart
 from chartgen.discovery.terraform.scope import Scope
 from chartgen.discovery.terraform.set_layers import SET_ARGUMENTS
 from chartgen.discovery.terraform.syntax import Block
@@ -56,9 +56,9 @@ class _ReleaseCollector:
             directory = module.find_child_directory(block)
             if directory is not None and directory in self.directories:
                 for instance in self.expand_block(module, block):
-                    self.read_module(Module(module.workspace, directory, Call(module, block, instance)))
+                    self.read_module(Module(module.workspace, directory, ModuleCall(module, block, instance)))
 
-    def expand_block(self, module: Module, block: Block) -> list[Instance]:
+    def expand_block(self, module: Module, block: Block) -> list[BlockInstance]:
         """Return the instances of a release or module call. Record a finding if the block is skipped."""
         module.workspace.start_release()
         instances = expand_instances(block, module.scope)
@@ -77,11 +77,13 @@ class _ReleaseCollector:
         if finding not in self.configuration.findings:
             self.configuration.findings.append(finding)
 
-    def read_release(self, module: Module, block: Block, instance: Instance) -> None:
+    def read_release(self, module: Module, block: Block, instance: BlockInstance) -> None:
         """Record the Consul deployments of one `helm_release` instance, or the values files of another chart."""
         repository, workspace = self.configuration.repository, module.workspace
         address = f"{module.prefix}helm_release.{block.labels[1]}{instance.suffix}"
-        release = Release(address, block.location, _evaluate_arguments(block, instance.scope), workspace.directory)
+        release = TerraformRelease(
+            address, block.location, _evaluate_arguments(block, instance.scope), workspace.directory
+        )
         identity = identify_chart(repository, release)
         if deployments := build_deployments(repository, release, identity):
             files = workspace.reads.files.union(*(ancestor.files.names for ancestor in module.lineage))
@@ -101,7 +103,7 @@ def _evaluate_arguments(block: Block, scope: Scope) -> dict[str, Value]:
     return arguments
 
 
-def _evaluate_assignment(block: Block, instance: Instance) -> Value:
+def _evaluate_assignment(block: Block, instance: BlockInstance) -> Value:
     """Evaluate a block such as `set`. If the block may not exist, its value is unknown."""
     fields = {name: evaluate_expression(node, instance.scope) for name, node in block.attributes.items()}
     if instance.reason and "value" in fields:

@@ -18,7 +18,7 @@ ARGUMENTS = ("name", "namespace", "repository", "chart", "version", "values", *S
 
 
 @dataclass(frozen=True)
-class Release:
+class TerraformRelease:
     """One instance of a Terraform `helm_release` resource, with its evaluated arguments."""
 
     address: str
@@ -44,7 +44,7 @@ class Release:
         return [item for item in items if item.data is not None]
 
 
-def identify_chart(repository: Repository, release: Release) -> ChartIdentity:
+def identify_chart(repository: Repository, release: TerraformRelease) -> ChartIdentity:
     """Identify the chart that a `helm_release` installs from its `chart` and `repository` arguments."""
     chart, source = release.get_string("chart"), release.get_string("repository")
     if chart is None:
@@ -69,7 +69,7 @@ def _is_compiled_archive(repository: Repository, name: str) -> bool:
     return archive is not None and charts.identify_local_chart(repository, archive[1]) == ChartIdentity("compiled")
 
 
-def find_chart_directory(repository: Repository, release: Release) -> str | None:
+def find_chart_directory(repository: Repository, release: TerraformRelease) -> str | None:
     """Return the path of a release's local chart, which need not exist, or None for a remote chart."""
     chart, source = release.get_string("chart"), release.get_string("repository")
     is_source_unknown = "repository" in release.arguments and release.arguments["repository"].reason
@@ -78,7 +78,7 @@ def find_chart_directory(repository: Repository, release: Release) -> str | None
     return repository.resolve(release.directory, f"{source}/{chart}" if source else chart)
 
 
-def build_deployments(repository: Repository, release: Release, identity: ChartIdentity) -> list[Deployment]:
+def build_deployments(repository: Repository, release: TerraformRelease, identity: ChartIdentity) -> list[Deployment]:
     """Return the Consul deployments of a `helm_release`. A local umbrella chart can produce several."""
     directory = find_chart_directory(repository, release)
     if directory is None or not can_contain_consul(repository, directory):
@@ -92,7 +92,7 @@ def build_deployments(repository: Repository, release: Release, identity: ChartI
     )
 
 
-def build_deployment(repository: Repository, release: Release, identity: ChartIdentity) -> Deployment | None:
+def build_deployment(repository: Repository, release: TerraformRelease, identity: ChartIdentity) -> Deployment | None:
     """Return the deployment of a release, or None if the release does not install HashiCorp's chart."""
     if identity.kind in ("other", "compiled"):
         return None
@@ -115,7 +115,7 @@ def build_deployment(repository: Repository, release: Release, identity: ChartId
     )
 
 
-def _build_layers(repository: Repository, release: Release) -> tuple[Layer, ...]:
+def _build_layers(repository: Repository, release: TerraformRelease) -> tuple[Layer, ...]:
     """Return the layers from a release's `values`, followed by its `set` assignments."""
     # secrets are redacted before any span is made, because a span holds its whole line
     assignments = [

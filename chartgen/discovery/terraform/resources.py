@@ -1,6 +1,6 @@
 """The attributes of resources and data sources that are known without running Terraform."""
 
-from chartgen.discovery.terraform.blocks import Instance
+from chartgen.discovery.terraform.blocks import BlockInstance
 from chartgen.discovery.terraform.expressions import evaluate_expression
 from chartgen.discovery.terraform.syntax import Block
 from chartgen.discovery.terraform.text import Location
@@ -12,7 +12,7 @@ _UNCHANGED_ARGUMENTS = {"helm_release": ("name", "namespace", "version"), "local
 
 
 def read_resource_attribute(
-    workspace: Workspace, block: Block, instance: Instance, name: str, location: Location
+    workspace: Workspace, block: Block, instance: BlockInstance, name: str, location: Location
 ) -> Value:
     """Return an attribute of a resource or data source. Raise `NotKnownError` if only its provider knows it."""
     resource_type = block.labels[0]

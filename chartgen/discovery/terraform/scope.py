@@ -5,7 +5,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from typing import TypeAlias
 
-from chartgen.discovery.terraform.syntax import Node
+from chartgen.discovery.terraform.syntax import HclNode
 from chartgen.discovery.terraform.text import Location
 from chartgen.discovery.terraform.value import Entry, NotKnownError, Value
 
@@ -61,7 +61,7 @@ class Scope:
         """Return a scope with additional names."""
         return replace(self, names={**self.names, **names})
 
-    def bind_loop(self, header: Node, entry: Entry) -> "Scope":
+    def bind_loop(self, header: HclNode, entry: Entry) -> "Scope":
         """Return the scope for one iteration of `for value in` or `for key, value in`."""
         self.budget.spend_steps()
         names = [identifier.text for identifier in header.select("identifier")]

@@ -7,7 +7,7 @@ from functools import cache, cached_property
 import tree_sitter
 import tree_sitter_hcl
 
-from chartgen.discovery.terraform.text import Document, Location
+from chartgen.discovery.terraform.text import Location, RedactedTextFile
 
 # tree-sitter parses a template file as the body of a heredoc
 _TEMPLATE_START = "template = <<END_OF_CHARTGEN_TEMPLATE\n"
@@ -18,7 +18,7 @@ _TEMPLATE_END = "\nEND_OF_CHARTGEN_TEMPLATE\n"
 class _ParserInput:
     """The bytes passed to tree-sitter, for converting byte offsets to character offsets in `document`."""
 
-    document: Document
+    document: RedactedTextFile
     data: bytes
     is_ascii: bool
     # the number of characters that were inserted before the document's text
@@ -28,7 +28,7 @@ class _ParserInput:
         return (byte if self.is_ascii else len(self.data[:byte].decode(errors="ignore"))) - self.prefix_length
 
 
-class Node:
+class HclNode:
     """An HCL syntax node. It wraps a tree-sitter node, omits comments and uses character offsets."""
 
     def __init__(self, node: tree_sitter.Node, parsed: _ParserInput) -> None:
@@ -36,9 +36,9 @@ class Node:
         self.type = node.type
 
     @cached_property
-    def children(self) -> "list[Node]":
+    def children(self) -> "list[HclNode]":
         """The child nodes, without comments. A punctuation node's `type` is the punctuation itself."""
-        return [Node(child, self._input) for child in self._node.children if child.type != "comment"]
+        return [HclNode(child, self._input) for child in self._node.children if child.type != "comment"]
 
     @cached_property
     def location(self) -> Location:
@@ -49,11 +49,11 @@ class Node:
     def text(self) -> str:
         return self.location.text
 
-    def select(self, *types: str) -> "list[Node]":
+    def select(self, *types: str) -> "list[HclNode]":
         """Return the children of the given types."""
         return [child for child in self.children if child.type in types]
 
-    def unwrap(self) -> "Node":
+    def unwrap(self) -> "HclNode":
         """Skip single-child wrapper nodes such as `expression`, and return the first node that is not a wrapper."""
         node = self
         while node.type in _WRAPPERS and len(node.children) == 1:
@@ -67,7 +67,7 @@ class Node:
         node = self._node
         while not node.is_error and (child := next((child for child in node.children if child.has_error), None)):
             node = child
-        document, start, end = Node(node, self._input).location
+        document, start, end = HclNode(node, self._input).location
         return Location(document, min(max(start, 0), len(document.text)), end)
 
 
@@ -82,10 +82,10 @@ class Block:
     labels: tuple[str, ...]
     # the block's header: its type and labels
     location: Location
-    body: Node | None
+    body: HclNode | None
 
     @cached_property
-    def attributes(self) -> dict[str, Node]:
+    def attributes(self) -> dict[str, HclNode]:
         """The expression of each attribute."""
         nodes = self.body.select("attribute") if self.body else []
         return {node.children[0].text: node.children[-1] for node in nodes}
@@ -112,23 +112,23 @@ class HclSyntaxError(Exception):
         self.location = location
 
 
-def parse_file(document: Document) -> Block:
+def parse_file(document: RedactedTextFile) -> Block:
     """Parse a configuration or variables file. Raise `HclSyntaxError` if it is invalid."""
     bodies = _parse_hcl(document, "", "\n").select("body")
     return Block("", (), Location(document, 0, 0), bodies[0] if bodies else None)
 
 
-def parse_template(document: Document) -> Node:
+def parse_template(document: RedactedTextFile) -> HclNode:
     """Parse a template file as a heredoc. Raise `HclSyntaxError` if it is invalid."""
     body = _parse_hcl(document, _TEMPLATE_START, _TEMPLATE_END).select("body")[0]
     return body.select("attribute")[0].children[-1].unwrap()
 
 
-def _parse_hcl(document: Document, prefix: str, suffix: str) -> Node:
+def _parse_hcl(document: RedactedTextFile, prefix: str, suffix: str) -> HclNode:
     """Parse a document wrapped in `prefix` and `suffix`. Raise `HclSyntaxError` if it is invalid."""
     text = prefix + document.text + suffix
     data = text.encode(errors="replace")
-    root = Node(_get_parser().parse(data).root_node, _ParserInput(document, data, text.isascii(), len(prefix)))
+    root = HclNode(_get_parser().parse(data).root_node, _ParserInput(document, data, text.isascii(), len(prefix)))
     if location := root.find_error():
         raise HclSyntaxError(location)
     return root
@@ -139,7 +139,7 @@ def _get_parser() -> tree_sitter.Parser:
     return tree_sitter.Parser(tree_sitter.Language(tree_sitter_hcl.language()))
 
 
-def _read_block(node: Node) -> Block:
+def _read_block(node: HclNode) -> Block:
     header, bodies = node.select("identifier", "string_lit"), node.select("body")
     block_type, *labels = (word.text.strip('"') for word in header)
     location = header[0].location._replace(end=header[-1].location.end)

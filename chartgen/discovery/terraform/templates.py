@@ -10,13 +10,13 @@ from dataclasses import dataclass
 from typing import TypeAlias
 
 from chartgen.discovery.terraform.scope import Scope
-from chartgen.discovery.terraform.syntax import Node
+from chartgen.discovery.terraform.syntax import HclNode
 from chartgen.discovery.terraform.text import LINE, Guard, Location, Piece, Text
 from chartgen.discovery.terraform.value import MAX_SIZE, Entry, NotKnownError, Value, make_unknown
 
-Evaluate: TypeAlias = Callable[[Node, Scope], Value]
+Evaluate: TypeAlias = Callable[[HclNode, Scope], Value]
 # at most one line of literal text, or one `${…}` or `%{…}`
-_Token: TypeAlias = Text | Node
+_Token: TypeAlias = Text | HclNode
 
 _OPENING = ("template_if_intro", "template_for_start")
 _CLOSING = ("template_if_end", "template_for_end")
@@ -28,7 +28,7 @@ _QUOTED_ESCAPE = re.compile(r"\$\$\{|%%\{|\\u[0-9a-fA-F]{4}|\\U[0-9a-fA-F]{8}|\\
 _CONTROL_CHARACTERS = {"n": "\n", "r": "\r", "t": "\t"}
 
 
-def render_inline_template(node: Node, scope: Scope, evaluate: Evaluate) -> Value:
+def render_inline_template(node: HclNode, scope: Scope, evaluate: Evaluate) -> Value:
     """Render a quoted string or a heredoc."""
     document, start, end = node.location
     if node.type == "heredoc_template":
@@ -42,18 +42,18 @@ def render_inline_template(node: Node, scope: Scope, evaluate: Evaluate) -> Valu
     return _TemplateRenderer(evaluate, node.location).render_value(tokens, scope)
 
 
-def render_template_file(node: Node, scope: Scope, evaluate: Evaluate) -> Value:
+def render_template_file(node: HclNode, scope: Scope, evaluate: Evaluate) -> Value:
     """Render a template file from the syntax node that `parse_template` returns."""
     document = node.location.document
     body = Location(document, 0, len(document.text))
     return _TemplateRenderer(evaluate, body).render_value(_tokenize_template(node, body, _HEREDOC_ESCAPE), scope)
 
 
-def _tokenize_template(template: Node, body: Location, escape: re.Pattern[str]) -> list[_Token]:
+def _tokenize_template(template: HclNode, body: Location, escape: re.Pattern[str]) -> list[_Token]:
     """Split a template into lines of literal text, interpolations and directives."""
     tokens: list[_Token] = []
     offset = body.start
-    for node in _find_markup(template):
+    for node in _iter_interpolations_and_directives(template):
         tokens += [*_read_lines(body._replace(start=offset, end=node.location.start), escape), node]
         offset = node.location.end
     tokens += _read_lines(body._replace(start=offset), escape)
@@ -61,7 +61,7 @@ def _tokenize_template(template: Node, body: Location, escape: re.Pattern[str]) 
     return tokens
 
 
-def _find_markup(template: Node) -> Iterator[Node]:
+def _iter_interpolations_and_directives(template: HclNode) -> Iterator[HclNode]:
     """Yield a template's `${…}` and `%{…}` nodes in order."""
     pending = template.children[::-1]
     while pending:
@@ -142,11 +142,11 @@ class _TemplateRenderer:
 
     def render_value(self, tokens: Sequence[_Token], scope: Scope) -> Value:
         """Render a template to a value. A template with only one interpolation keeps that value's type."""
-        if len(tokens) == 1 and isinstance(tokens[0], Node):
+        if len(tokens) == 1 and isinstance(tokens[0], HclNode):
             return self.evaluate_markup(tokens[0], scope)
         return Value(self.render_tokens(tokens, scope), self.location)
 
-    def evaluate_markup(self, node: Node, scope: Scope) -> Value:
+    def evaluate_markup(self, node: HclNode, scope: Scope) -> Value:
         expressions = node.select("expression")
         if not expressions:
             raise NotKnownError("the template has an empty interpolation")
@@ -158,7 +158,7 @@ class _TemplateRenderer:
         remaining = iter(tokens)
         with scope.budget.enter_nested():
             for token in remaining:
-                if isinstance(token, Node) and token.type in _OPENING:
+                if isinstance(token, HclNode) and token.type in _OPENING:
                     render = self.render_if if token.type == "template_if_intro" else self.render_for
                     texts.append(render(token, _take_branches(remaining), scope))
                     continue
@@ -169,7 +169,7 @@ class _TemplateRenderer:
                 texts.append(text)
         return Text.concatenate(texts)
 
-    def render_if(self, header: Node, branches: Sequence[Sequence[_Token]], scope: Scope) -> Text:
+    def render_if(self, header: HclNode, branches: Sequence[Sequence[_Token]], scope: Scope) -> Text:
         """Render an `if` directive. If the condition is unknown, render both branches with guards."""
         condition = self.evaluate_markup(header, scope)
         if not condition.reason or condition.is_error:
@@ -179,7 +179,7 @@ class _TemplateRenderer:
             for index, branch in enumerate(branches)
         )
 
-    def render_for(self, header: Node, branches: Sequence[Sequence[_Token]], scope: Scope) -> Text:
+    def render_for(self, header: HclNode, branches: Sequence[Sequence[_Token]], scope: Scope) -> Text:
         """Render a `for` directive. If the collection is unknown, render the body once with a guard."""
         collection = self.evaluate_markup(header, scope)
         if not collection.reason or collection.is_error:
@@ -204,7 +204,7 @@ def _take_branches(tokens: Iterator[_Token]) -> tuple[list[_Token], list[_Token]
     branches: tuple[list[_Token], list[_Token]] = ([], [])
     current, depth = branches[0], 0
     for token in tokens:
-        token_type = token.type if isinstance(token, Node) else ""
+        token_type = token.type if isinstance(token, HclNode) else ""
         depth += (token_type in _OPENING) - (token_type in _CLOSING)
         if depth < 0:
             break

@@ -12,7 +12,7 @@ from chartgen.discovery.segments import Segment, TextFile
 from chartgen.findings import Span
 
 
-class Document(TextFile):
+class RedactedTextFile(TextFile):
     """A file's text, whose spans show asterisks in place of secrets."""
 
     def __init__(self, name: str, text: str) -> None:
@@ -33,7 +33,7 @@ class Document(TextFile):
 class Location(NamedTuple):
     """A range of character offsets in a document."""
 
-    document: Document
+    document: RedactedTextFile
     start: int
     end: int
 
@@ -131,7 +131,7 @@ class Text:
                 location = location._replace(end=piece.location.end)
         return location
 
-    def relocate(self, copy: Document, original: "Text") -> "Text":
+    def relocate(self, copy: RedactedTextFile, original: "Text") -> "Text":
         """Return the text with its locations in the temporary document `copy` mapped back to the string `original`."""
         pieces: list[Piece] = []
         for piece in self.pieces:

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from typing import NamedTuple, TypeAlias
 
-from chartgen.discovery.terraform.text import UNKNOWN_TEXT, Document, Location, Piece, Text
+from chartgen.discovery.terraform.text import UNKNOWN_TEXT, Location, Piece, RedactedTextFile, Text
 
 # larger values are unknown; each character counts as 1, and each item or piece of a string as `_ITEM_SIZE`
 MAX_SIZE = 2_000_000
@@ -190,7 +190,7 @@ def make_set(items: Iterable[Value], location: Location) -> Value:
     return Value(SetItems(unique), location)
 
 
-def find_whole_file(value: Value) -> Document | None:
+def find_whole_file(value: Value) -> RedactedTextFile | None:
     """Return the document if a value is the complete, unchanged text of a file; otherwise return None."""
     document = value.location.document
     return (

@@ -46,14 +46,14 @@ def _parse_branches(text: Text, span: Span) -> Layer:
     base, variants = parse_variant(()), [parse_variant(guards) for guards in branches]
     all_guards = frozenset().union(*branches)
     extremes = [parse_variant({guard for guard in all_guards if guard.is_else == is_else}) for is_else in (False, True)]
-    if _has_moving_keys([base, *variants, *extremes]):
+    if _has_branch_dependent_nesting([base, *variants, *extremes]):
         return build_unknown_layer(span, text.reason)
     for guards, variant in zip(branches, variants, strict=True):
         base = _add_branch(base, variant, min(guard.reason for guard in guards))
     return base
 
 
-def _has_moving_keys(variants: Sequence[Layer]) -> bool:
+def _has_branch_dependent_nesting(variants: Sequence[Layer]) -> bool:
     """Return whether the parent of any key depends on which branches are taken."""
     first_paths: dict[Span, set[KeyPath]] = {}
     for variant in variants:
@@ -69,7 +69,7 @@ def _has_moving_keys(variants: Sequence[Layer]) -> bool:
 def _add_branch(base: Layer, variant: Layer, reason: str) -> Layer:
     """Return `base` with each value that differs in `variant` marked as unknown."""
     data, unknown = base.source.data, {entry.path: entry for entry in base.unknown}
-    for entry in (*variant.unknown, *_find_changes(data, variant, reason, unknown)):
+    for entry in (*variant.unknown, *_iter_branch_dependent_values(data, variant, reason, unknown)):
         unknown.setdefault(entry.path, entry)
         for path in tree.iter_ancestors(entry.path):
             # without its branch, the parent of a guarded key is null
@@ -83,7 +83,9 @@ def _add_branch(base: Layer, variant: Layer, reason: str) -> Layer:
     return base._replace(source=source, unknown=tuple(unknown.values()))
 
 
-def _find_changes(data: object, variant: Layer, reason: str, unknown: Collection[KeyPath]) -> Iterator[Unknown]:
+def _iter_branch_dependent_values(
+    data: object, variant: Layer, reason: str, unknown: Collection[KeyPath]
+) -> Iterator[Unknown]:
     """Yield an `Unknown` for each value in `variant` that differs from `data` and is not already unknown."""
     paths = (*unknown, *(entry.path for entry in variant.unknown))
     parents = {parent for path in paths for parent in tree.iter_ancestors(path)}

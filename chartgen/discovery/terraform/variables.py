@@ -2,14 +2,14 @@
 
 from chartgen.discovery.terraform.expressions import evaluate_expression
 from chartgen.discovery.terraform.scope import Scope
-from chartgen.discovery.terraform.syntax import Node
+from chartgen.discovery.terraform.syntax import HclNode
 from chartgen.discovery.terraform.text import Text
 from chartgen.discovery.terraform.value import Entry, NotKnownError, Opaque, Value, make_set, make_string
 
 _PRIMITIVES = {"string": Value.as_text, "number": Value.as_number, "bool": Value.as_bool}
 
 
-def convert_to_type(value: Value, constraint: Node, scope: Scope) -> Value:
+def convert_to_type(value: Value, constraint: HclNode, scope: Scope) -> Value:
     """Apply a type constraint, including the defaults of optional attributes. A mismatch gives an unknown value."""
     if value.data is None or isinstance(value.data, Opaque):
         return value
@@ -29,7 +29,7 @@ def convert_to_type(value: Value, constraint: Node, scope: Scope) -> Value:
     return value
 
 
-def _parse_constraint(constraint: Node) -> tuple[str, list[Node]]:
+def _parse_constraint(constraint: HclNode) -> tuple[str, list[HclNode]]:
     """Split a type such as `list(string)` into its name and arguments."""
     node = constraint.unwrap()
     if node.type != "function_call":
@@ -38,7 +38,7 @@ def _parse_constraint(constraint: Node) -> tuple[str, list[Node]]:
     return node.children[0].text, arguments
 
 
-def _convert_object(value: Value, attributes: Node, scope: Scope) -> Value:
+def _convert_object(value: Value, attributes: HclNode, scope: Scope) -> Value:
     """Convert a map to an `object({…})` type, filling in the defaults of optional attributes."""
     given, entries = value.as_map(), {}
     for element in attributes.select("object_elem"):

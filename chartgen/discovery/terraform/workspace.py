@@ -12,7 +12,7 @@ from chartgen.discovery.terraform.functions import FUNCTIONS
 from chartgen.discovery.terraform.scope import EvaluationBudget, Function, Scope
 from chartgen.discovery.terraform.syntax import HclSyntaxError, parse_template
 from chartgen.discovery.terraform.templates import render_template_file
-from chartgen.discovery.terraform.text import Document, Location
+from chartgen.discovery.terraform.text import Location, RedactedTextFile
 from chartgen.discovery.terraform.value import NotKnownError, Value, find_whole_file, make_string
 
 
@@ -39,9 +39,9 @@ class Workspace:
         self._optional_files: set[str] = set()
         functions: dict[str, Function] = {
             **FUNCTIONS,
-            "abspath": self._make_absolute,
+            "abspath": self._call_abspath,
             "file": self.read_file,
-            "fileexists": self._check_file_exists,
+            "fileexists": self._call_fileexists,
             "templatefile": lambda call, path, names: self.render_template(self.read_file(call, path), names),
         }
         # the scope of an expression that cannot refer to a module's names
@@ -103,11 +103,11 @@ class Workspace:
         text = template.as_string()
         if (document := find_whole_file(template)) is not None:
             return self._render_document(document, names)
-        document = Document(template.location.document.name, text)
+        document = RedactedTextFile(template.location.document.name, text)
         rendered = self._render_document(document, names)
         return Value(rendered.as_text().relocate(document, template.as_text()), template.location)
 
-    def _render_document(self, document: Document, names: Value) -> Value:
+    def _render_document(self, document: RedactedTextFile, names: Value) -> Value:
         try:
             node = parse_template(document)
         except HclSyntaxError:
@@ -122,7 +122,7 @@ class Workspace:
             node, Scope(resolve_variable, self.scope.functions, self.budget), evaluate_expression
         )
 
-    def _check_file_exists(self, call: Location, path: Value) -> Value:
+    def _call_fileexists(self, call: Location, path: Value) -> Value:
         """Evaluate `fileexists(path)`. Raise `NotKnownError` for a missing file, which may exist when Terraform runs."""
         name = self._resolve_path(path)
         if not self.configuration.repository.is_file(name):
@@ -130,7 +130,7 @@ class Workspace:
             raise NotKnownError(f"{name} is not in the repository, but may exist when Terraform runs")
         return Value(True, call)
 
-    def _make_absolute(self, _call: Location, path: Value) -> Value:
+    def _call_abspath(self, _call: Location, path: Value) -> Value:
         return make_string(Path(self._resolve_path(path)).absolute().as_posix(), path.location)
 
     def _resolve_path(self, path: Value) -> str:
@@ -141,7 +141,7 @@ class Workspace:
         return name
 
 
-def _make_file_value(document: Document) -> Value:
+def _make_file_value(document: RedactedTextFile) -> Value:
     return make_string(document.text, Location(document, 0, len(document.text)))
 
 
