@@ -13,8 +13,8 @@ global:
   # installs the injector.
   enabled: true
 
-  # Default log level for all components (`-log-level`), from trace to error. Use debug and trace
-  # only for troubleshooting; they are very verbose on busy clusters.
+  # Default log level for all components (`-log-level`): trace, debug, info, warn or error. Use
+  # debug and trace only for troubleshooting; they are very verbose on busy clusters.
   logLevel: info
 
   # Enables JSON logs, one object per line (`-log-json`), for all components except Consul agents.
@@ -23,10 +23,10 @@ global:
   logJSON: false
 
   # Name prefix for all objects; null derives the prefix from the release name. Changing the prefix
-  # later renames, and therefore recreates, every object.
+  # later will recreate every object under a new name.
   name: null
 
-  # DNS domain that Consul serves (the agent's `domain`), which is also part of the server
+  # DNS domain that Consul serves (the agent's `domain`). The domain also appears in the server
   # certificates. Services resolve as `<service>.service.<domain>`.
   domain: consul
 
@@ -108,8 +108,8 @@ global:
       # section's `connectInject.tlsCert` and `connectInject.caCert`, or set none of the three.
       connectInjectRole: ""
 
-      # Vault role for a Job that the official chart runs for `ai.enabled`. It has no effect,
-      # because chartgen does not build that Job.
+      # Vault role for a Job that the official chart runs if `ai.enabled` is true. Has no effect,
+      # because chartgen does not generate that Job.
       featureGateSetRole: ""
 
       # Vault role for pods that only need the server CA certificate: the injector, gateways and
@@ -146,21 +146,22 @@ global:
         # Vault path of the PKI engine that signs the leaf certificates (`intermediate_pki_path`).
         intermediatePKIPath: ""
 
-        # Additional server configuration in JSON that is loaded with the CA configuration, for
-        # options such as `leaf_cert_ttl`. A string is evaluated as a Helm template.
+        # Additional server configuration as a JSON string, loaded together with the CA
+        # configuration. Use it for options such as `leaf_cert_ttl`. A string is evaluated as a Helm
+        # template.
         additionalConfig: "{}\n"
 
       # Vault paths for the injector's webhook certificate.
       connectInject:
 
-        # The CA of the webhook certificate.
+        # The CA that signs the injector's webhook certificate.
         caCert:
 
           # Vault path of the CA certificate that the Kubernetes API server uses to verify the
           # injector's webhook. Requires `tlsCert` and `connectInjectRole`.
           secretName: null
 
-        # The webhook certificate.
+        # The injector's webhook certificate.
         tlsCert:
 
           # Vault path that issues the injector's webhook certificate, replacing
@@ -182,13 +183,13 @@ global:
     # Key in the Secret (or field in Vault) that holds the gossip key. Requires `secretName`.
     secretKey: ""
 
-    # Log level of the Job that generates the key; empty uses `global.logLevel`.
+    # Log level of the Job that generates the gossip key; empty uses `global.logLevel`.
     logLevel: ""
 
   # Upstream DNS servers for names outside Consul's domain (`-recursor`), tried in order.
   recursors: []
 
-  # TLS for the servers' HTTP, gRPC and RPC ports, and its certificates.
+  # TLS and certificates for the servers' HTTP, gRPC and RPC ports.
   tls:
 
     # Encrypts traffic to and between Consul agents, and moves the HTTP API to port 8501.
@@ -199,7 +200,7 @@ global:
     logLevel: ""
 
     # Makes client agents request their certificates from the servers (`auto_encrypt`) instead of
-    # mounting the CA key in their pods. Required for client agents with Vault.
+    # mounting the CA key in their pods. Required if Vault and client agents are enabled.
     enableAutoEncrypt: false
 
     # Additional DNS names for the generated server certificate, such as the hostname of the UI's
@@ -222,7 +223,7 @@ global:
     caCert:
 
       # Secret (or Vault path) with the CA certificate. Also set `caKey` or `server.serverCert`;
-      # otherwise the server certificate is signed by a different CA.
+      # otherwise a different CA will sign the server certificate.
       secretName: null
 
       # Key of the CA certificate in the Secret; null means `tls.crt`.
@@ -232,14 +233,14 @@ global:
     caKey:
 
       # Secret with the CA's private key, which the TLS init Job uses to sign the server
-      # certificate. Client agents do not need the key with auto-encrypt.
+      # certificate. With auto-encrypt, client agents do not need the CA key.
       secretName: null
 
-      # Key of the private key in the Secret; null means `tls.key`.
+      # Secret key that holds the CA's private key; null means `tls.key`.
       secretKey: null
 
-    # Annotations for the pods of the TLS Jobs, for example to disable another mesh's sidecar
-    # injection. A string is evaluated as a Helm template.
+    # Annotations for the TLS Job pods, for example to disable another mesh's sidecar injection. A
+    # string is evaluated as a Helm template.
     annotations: null
 
   # Enables Consul namespaces (Consul Enterprise). The injector, catalog sync and gateways register
@@ -261,7 +262,7 @@ global:
     authMethod:
 
       # Prefix of the auth methods `NAME-k8s-component-auth-method` and `NAME-k8s-auth-method`;
-      # empty uses the prefix of the chart's objects. Clusters that share servers and an admin
+      # empty uses the chart's object name prefix. Clusters that share servers and an admin
       # partition each need a different prefix.
       name: ""
 
@@ -277,7 +278,7 @@ global:
       # stores a new token there; a Vault path must already exist. Requires `secretKey`.
       secretName: null
 
-      # Key of the bootstrap token in the Secret, or field in Vault.
+      # Key of the bootstrap token in the Secret (or its field in Vault).
       secretKey: null
 
     # Creates an ACL replication token in the primary datacenter of a federation. The federation
@@ -291,7 +292,7 @@ global:
       # federation Secret. Requires `secretKey`.
       secretName: null
 
-      # Key of the replication token in the Secret, or field in Vault.
+      # Key of the replication token in the Secret (or its field in Vault).
       secretKey: null
 
     # CPU and memory for the ACL Jobs' containers.
@@ -300,7 +301,8 @@ global:
       # Resources that the scheduler reserves for each pod.
       requests:
 
-        # Memory request for each ACL Job. The pod stays Pending if no node has this much available.
+        # Memory request for each ACL Job. The pod will stay Pending if no node has enough
+        # unreserved memory.
         memory: "50Mi"
 
         # CPU request for each ACL Job; 100m is a tenth of a core.
@@ -324,7 +326,7 @@ global:
       # Requires `secretKey`.
       secretName: null
 
-      # Key of the partition token in the Secret, or field in Vault.
+      # Key of the partition token in the Secret (or its field in Vault).
       secretKey: null
 
     # Tolerations for the ACL Jobs, and for the Jobs that create and delete the API gateway
@@ -335,8 +337,8 @@ global:
     # template.
     nodeSelector: null
 
-    # Annotations for the pods of the ACL Jobs, as a map or a YAML string, for example to disable
-    # another mesh's sidecar injection. A string is evaluated as a Helm template.
+    # Annotations for the ACL Job pods, as a map or a YAML string, for example to disable another
+    # mesh's sidecar injection. A string is evaluated as a Helm template.
     annotations: null
 
   # Argo CD integration.
@@ -353,7 +355,7 @@ global:
     # start without a license.
     secretName: null
 
-    # Key of the license in the Secret, or field in Vault.
+    # Key of the license in the Secret (or its field in Vault).
     secretKey: null
 
     # Makes servers and client agents load the license at startup (`CONSUL_LICENSE_PATH`), as Consul
@@ -392,9 +394,9 @@ global:
   # Metrics for agents, gateways and sidecars, and integrations that collect them.
   metrics:
 
-    # Enables Prometheus metrics for gateways. Sidecars and the UI inherit this value if
-    # `connectInject.metrics.defaultEnabled` and `ui.metrics.enabled`, respectively, are "-".
-    # Servers and client agents also require `enableAgentMetrics`.
+    # Enables Prometheus metrics for gateways. `connectInject.metrics.defaultEnabled` and
+    # `ui.metrics.enabled` inherit this value if they are "-". Servers and client agents also
+    # require `enableAgentMetrics`.
     enabled: false
 
     # Exposes server and client agent metrics at `/v1/agent/metrics`
@@ -452,8 +454,8 @@ global:
       # enabled.
       tokenSecret:
 
-        # Kubernetes Secret with the token, in the release namespace. The token needs the policy
-        # `agent_prefix "" { policy = "read" }`.
+        # Kubernetes Secret in the release namespace that holds the Prometheus ACL token. The token
+        # needs the policy `agent_prefix "" { policy = "read" }`.
         secretName: null
 
         # Key of the Prometheus ACL token in the Secret.
@@ -463,10 +465,10 @@ global:
       # Vault; otherwise the PodMonitors use the chart's CA.
       caSecret:
 
-        # Kubernetes Secret with the certificate, in the release namespace.
+        # Kubernetes Secret in the release namespace that holds the CA certificate for Prometheus.
         secretName: null
 
-        # Key of the CA certificate for Prometheus in the Secret.
+        # Secret key that holds the CA certificate for Prometheus.
         secretKey: tls.crt
 
     # Datadog integration for server metrics.
@@ -527,8 +529,8 @@ global:
     # the ports that the component needs with the current values.
     enabled: false
 
-  # Image of consul-dataplane, which runs Envoy in every sidecar, gateway and the DNS proxy.
-  # Sidecars pick up a change when their pods restart.
+  # The consul-dataplane image for sidecars, gateways and the DNS proxy. Sidecars use a new image
+  # only after their pods are recreated.
   imageConsulDataplane: hashicorp/consul-dataplane:2.1.0
 
   # Image of the Job that applies the saved manifests after an upgrade (`generateManifests`); it
@@ -536,24 +538,23 @@ global:
   # on OpenShift.
   imageApplyManifests: ""
 
-  # Runs one Job that saves the manifests of the cluster's gateways and routes to a volume, and
-  # another that reapplies the manifests after an upgrade. Use it to migrate between Gateway API
-  # groups.
+  # Runs two Jobs that save the cluster's gateway and route manifests to a volume and reapply them
+  # after an upgrade. Use it to migrate between Gateway API groups.
   generateManifests: false
 
   # StorageClass of the volume for the saved gateway and route manifests; empty uses the cluster's
   # default.
   generateManifestsStorageClassName: ""
 
-  # Size of the volume for the saved gateway and route manifests, which need very little space.
+  # Size of the volume for the saved gateway and route manifests. A small volume is enough.
   generateManifestsStorage: "1Gi"
 
   # API gateway CRDs on clusters other than OpenShift.
   crds:
 
-    # CRDs that already exist in the cluster with another owner, one per line, as `kubectl get crd
-    # --output name` prints them. The chart then installs only the missing Kubernetes Gateway API
-    # CRDs.
+    # CRDs that another tool has already installed in the cluster, one per line, in the format of
+    # `kubectl get crd --output name`. The chart then installs only the missing Kubernetes Gateway
+    # API CRDs.
     existing: null
 
     # Installs the TCPRoute CRD from the Gateway API's experimental channel, and makes the injector
@@ -602,8 +603,8 @@ global:
     # On OpenShift, transparent proxy also requires `connectInject.cni`.
     enabled: false
 
-    # Keeps both sets of gateway CRDs. Enable it only for the Helm upgrade that accompanies the move
-    # from OpenShift 4.18 to 4.19, which ships its own Gateway API CRDs.
+    # Keeps the gateway CRDs of both API groups. Enable it only for the Helm upgrade that
+    # accompanies the move from OpenShift 4.18 to 4.19, which ships its own Gateway API CRDs.
     upgradeTo419From418: false
 
     # Indicates that the cluster runs OpenShift 4.19 or later. The platform then owns the Gateway
@@ -674,15 +675,16 @@ server:
   serverCert:
 
     # Secret of type `kubernetes.io/tls` with the server certificate and key, or the Vault path that
-    # issues them. No certificates are then generated, so `global.tls.caCert` is required. The
-    # certificate must cover `server.<datacenter>.<domain>`, the server Service's names, and their
-    # subdomains.
+    # issues them. If set, the chart generates no certificates, so `global.tls.caCert` is required.
+    # The certificate must cover `server.<datacenter>.<domain>`, the server Service's names, and
+    # their subdomains.
     secretName: null
 
   # Exposes the servers' gossip, RPC and gRPC ports on their nodes (`hostPort` 8300 to 8302 and
-  # 8502) and advertises the node IP, so that agents outside the cluster can join. With
-  # `connectInject` or `syncCatalog`, which then connect to the node IP, the HTTP API port is also
-  # exposed (8501, or 8500 without TLS). Only one server fits on each node.
+  # 8502) and advertises the node IP, so that agents outside the cluster can join. If
+  # `connectInject` or `syncCatalog` is enabled, also exposes the HTTP API port (8501, or 8500
+  # without TLS), because these components then connect to the node IP. Each node can run only one
+  # server.
   exposeGossipAndRPCPorts: false
 
   # Configurable server ports.
@@ -731,7 +733,8 @@ server:
     # Resources that the scheduler reserves for each pod.
     requests:
 
-      # Memory request for each server. The pod stays Pending if no node has this much available.
+      # Memory request for each server. The pod will stay Pending if no node has enough unreserved
+      # memory.
       memory: "200Mi"
 
       # CPU request for each server; 100m is a tenth of a core.
@@ -766,14 +769,14 @@ server:
   # Security contexts for individual containers; each replaces the chart's default.
   containerSecurityContext:
 
-    # Security context of the server container; null uses a restricted default.
+    # Security context of the server container; null uses the chart's restrictive default.
     server: null
 
-    # Security context of the containers of the ACL Jobs; null uses a restricted default.
+    # Security context for the ACL Jobs' containers; null uses the chart's restrictive default.
     aclInit: null
 
     # Security context of the containers in the Jobs that create and delete certificates; null uses
-    # a restricted default.
+    # the chart's restrictive default.
     tlsInit: null
 
   # Stages a rolling update: only servers with an ordinal of at least this number are updated
@@ -804,9 +807,9 @@ server:
   # for backups or log shipping. They share the pod's network and can mount its volumes.
   extraContainers: []
 
-  # Affinity rules for the server pods. The default allows one server per node, so some servers stay
-  # Pending if there are fewer nodes than replicas; null removes the rule. A string is evaluated as
-  # a Helm template.
+  # Affinity rules for the server pods. The default allows one server per node, so some servers will
+  # stay Pending if there are fewer nodes than replicas; null removes the rule. A string is
+  # evaluated as a Helm template.
   affinity: |
     podAntiAffinity:
       requiredDuringSchedulingIgnoredDuringExecution:
@@ -829,7 +832,7 @@ server:
   # or zone restricts scheduling further. A string is evaluated as a Helm template.
   nodeSelector: null
 
-  # PriorityClass of the server pods; empty uses the cluster's default priority.
+  # PriorityClass name for the server pods; empty uses the cluster's default priority.
   priorityClassName: ""
 
   # Additional labels for the server pods, merged with `global.extraLabels`. Changing them triggers
@@ -895,8 +898,8 @@ server:
     # usually `configSecret` to specify the snapshot destination.
     enabled: false
 
-    # Time between snapshots (`-interval`), with a unit. Changes made since the last snapshot cannot
-    # be restored.
+    # Time between snapshots (`-interval`), as a duration such as `1h`. Changes made since the last
+    # snapshot cannot be restored.
     interval: "1h"
 
     # Configuration of the snapshot agent, which may hold credentials.
@@ -906,7 +909,7 @@ server:
       # If null, snapshots are saved to the local disk.
       secretName: null
 
-      # Key of the snapshot agent's configuration in the Secret, or field in Vault.
+      # Key of the snapshot agent's configuration in the Secret (or its field in Vault).
       secretKey: null
 
     # CPU and memory for the snapshot agent's container.
@@ -915,8 +918,8 @@ server:
       # Resources that the scheduler reserves for each pod.
       requests:
 
-        # Memory request for the snapshot agent. The pod stays Pending if no node has this much
-        # available.
+        # Memory request for the snapshot agent. The pod will stay Pending if no node has enough
+        # unreserved memory.
         memory: "50Mi"
 
         # CPU request for the snapshot agent; 100m is a tenth of a core.
@@ -975,8 +978,8 @@ server:
       # (`write_rate`); -1 means no limit.
       writeRate: -1
 
-# Consul servers outside this release, on virtual machines or in another cluster. To use them,
-# disable `server.enabled`.
+# Consul servers outside this release, on virtual machines or in another cluster. To use them, set
+# `server.enabled` to false.
 externalServers:
 
   # Connects the components to servers outside this release. Also set `server.enabled` to false.
@@ -1002,16 +1005,16 @@ externalServers:
   useSystemRoots: false
 
   # Address of this cluster's Kubernetes API server, as reachable from the Consul servers (the auth
-  # method's `host`). Required with ACLs, because the servers call the API server to validate
-  # ServiceAccount tokens.
+  # method's `host`). Required if ACLs are enabled, because the servers call the API server to
+  # validate ServiceAccount tokens.
   k8sAuthMethodHost: null
 
   # Always connects to `hosts` instead of the addresses that the servers advertise
   # (`CONSUL_SKIP_SERVER_WATCH`). Enable it for servers behind a load balancer.
   skipServerWatch: false
 
-# Consul client agents, one per node (a DaemonSet). The service mesh no longer needs them; they
-# serve applications that use a node-local agent.
+# Consul client agents, one per node (a DaemonSet). Only applications that use a node-local agent
+# need them; the service mesh does not.
 client:
 
   # Runs a client agent on every node (a DaemonSet); "-" inherits `global.enabled`. Sidecars and
@@ -1069,7 +1072,8 @@ client:
     # Resources that the scheduler reserves for each pod.
     requests:
 
-      # Memory request for each client. The pod stays Pending if no node has this much available.
+      # Memory request for each client. The pod will stay Pending if no node has enough unreserved
+      # memory.
       memory: "100Mi"
 
       # CPU request for each client; 100m is a tenth of a core.
@@ -1104,18 +1108,18 @@ client:
   # Security contexts for individual containers; each replaces the chart's default.
   containerSecurityContext:
 
-    # Security context of the client container; null uses a restricted default.
+    # Security context of the client container; null uses the chart's restrictive default.
     client: null
 
-    # Security context of the init container that performs the client agent's ACL login; null uses a
-    # restricted default.
+    # Security context of the init container that performs the client agent's ACL login; null uses
+    # the chart's restrictive default.
     aclInit: null
 
-    # Security context of the init container that creates the client certificate; null uses a
-    # restricted default.
+    # Security context of the init container that creates the client certificate; null uses the
+    # chart's restrictive default.
     tlsInit: null
 
-  # The init container that logs the client agent in when ACLs are enabled.
+  # The init container that performs the client agent's ACL login if ACLs are enabled.
   aclInit:
 
     # A random delay before login, so that client agents that start together do not overload the
@@ -1157,7 +1161,7 @@ client:
   # string is evaluated as a Helm template.
   affinity: null
 
-  # PriorityClass of the client pods; empty uses the cluster's default priority.
+  # PriorityClass name for the client pods; empty uses the cluster's default priority.
   priorityClassName: ""
 
   # Annotations for the client pods, as a map or a YAML string. Changing them triggers a rolling
@@ -1207,9 +1211,9 @@ dns:
   # NodePort exposes Consul DNS outside the cluster.
   type: ClusterIP
 
-  # Static cluster IP of the DNS Service, for use in a stub domain of the cluster DNS; null lets
-  # Kubernetes choose. `None` makes the Service headless, so its name resolves to the pod IPs. The
-  # field is immutable.
+  # Static cluster IP of the DNS Service, so that the cluster DNS can forward to it as a stub
+  # domain; null lets Kubernetes choose. `None` makes the Service headless, so its name resolves to
+  # the pod IPs. The field is immutable.
   clusterIP: null
 
   # Annotations for the DNS Service, and for the DNS proxy's pods and Service, as a map or a YAML
@@ -1240,10 +1244,10 @@ dns:
       # `secretKey`. If null and ACLs are enabled, the proxy logs in to get its own token.
       secretName: null
 
-      # Key of the DNS proxy's token in the Secret, or field in Vault.
+      # Key of the DNS proxy's token in the Secret (or its field in Vault).
       secretKey: null
 
-# The Consul web UI, which the servers host, and how it is exposed.
+# The Consul web UI, which runs on the servers, and its Service and Ingress.
 ui:
 
   # Enables the UI on the servers (`ui_config.enabled`); "-" inherits `global.enabled`.
@@ -1263,11 +1267,11 @@ ui:
     # Ports of the UI's Service.
     port:
 
-      # HTTP port of the UI Service; omitted if TLS and `httpsOnly` are enabled. The Ingress expects
-      # 80.
+      # HTTP port of the UI Service; omitted if TLS and `httpsOnly` are enabled. The UI's Ingress
+      # requires port 80.
       http: 80
 
-      # HTTPS port of the UI Service, if TLS is enabled. The Ingress expects 443.
+      # HTTPS port of the UI Service, if TLS is enabled. The UI's Ingress requires port 443.
       https: 443
 
     # Static node ports for a NodePort Service; null lets Kubernetes choose.
@@ -1353,7 +1357,8 @@ syncCatalog:
   # only Services annotated with `consul.hashicorp.com/service-sync: "true"` are synced.
   default: true
 
-  # PriorityClass of the catalog sync pod (`priorityClassName`); empty for none.
+  # PriorityClass name for the catalog sync pod (`priorityClassName`); empty uses the cluster's
+  # default priority.
   priorityClassName: ""
 
   # Syncs Kubernetes Services to Consul (`-to-consul`).
@@ -1483,7 +1488,8 @@ syncCatalog:
     # Resources that the scheduler reserves for each pod.
     requests:
 
-      # Memory request for catalog sync. The pod stays Pending if no node has this much available.
+      # Memory request for catalog sync. The pod will stay Pending if no node has enough unreserved
+      # memory.
       memory: "50Mi"
 
       # CPU request for catalog sync; 100m is a tenth of a core.
@@ -1503,8 +1509,8 @@ syncCatalog:
   # each synced service.
   logLevel: ""
 
-  # Interval between writes to Consul (`-consul-write-interval`), with a unit; null means 30
-  # seconds.
+  # Interval between writes to Consul (`-consul-write-interval`), as a duration such as `1m`; null
+  # means 30 seconds.
   consulWriteInterval: null
 
   # Additional labels for the catalog sync pod, merged with `global.extraLabels`.
@@ -1524,8 +1530,8 @@ connectInject:
   enabled: true
 
   # Number of injector pods. All pods serve the webhook, and an elected leader runs the controllers.
-  # With `failurePolicy: Fail`, no pod can start while a single replica is down, so use 3 for high
-  # availability.
+  # With `failurePolicy: Fail`, new pods in the selected namespaces are rejected while no replica is
+  # ready, so use 3 for high availability.
   replicas: 1
 
   # Image for the injector; overrides `global.imageK8S`. Keep its version compatible with
@@ -1558,9 +1564,8 @@ connectInject:
     # nodes are drained.
     enabled: true
 
-    # Number or percentage of injector pods that may be unavailable at once. null derives the number
-    # from `replicas` (less than half); with 1 or 2 replicas the result is 0, which blocks node
-    # drains.
+    # Number or percentage of injector pods that may be unavailable at once. null allows fewer than
+    # half of `replicas`; with 1 or 2 replicas the result is 0, which blocks node drains.
     maxUnavailable: null
 
     # Number or percentage of injector pods that must stay available. Takes precedence over
@@ -1575,8 +1580,8 @@ connectInject:
     # the cluster or another product provides the Gateway API CRDs.
     manageExternalCRDs: true
 
-    # Installs the gateway CRDs that clusters do not ship, even if `manageExternalCRDs` is disabled.
-    # Has no effect if `manageExternalCRDs` is enabled.
+    # Installs the non-standard Gateway API CRDs, such as TCPRoute, even if `manageExternalCRDs` is
+    # disabled. Has no effect if `manageExternalCRDs` is enabled.
     manageNonStandardCRDs: false
 
     # The GatewayClass that the chart creates, which configures the pods and Service of each API
@@ -1615,14 +1620,15 @@ connectInject:
         # Metrics path of API gateway pods (`-metrics-path`); null means `/metrics`.
         path: null
 
-      # CPU and memory for API gateway pods. Stored in a ConfigMap that the GatewayClass Job reads.
+      # CPU and memory for API gateway pods. The Job that creates the GatewayClass reads these
+      # values from a ConfigMap.
       resources:
 
         # Resources that the scheduler reserves for each pod.
         requests:
 
-          # Memory request for each API gateway. The pod stays Pending if no node has this much
-          # available.
+          # Memory request for each API gateway. The pod will stay Pending if no node has enough
+          # unreserved memory.
           memory: "100Mi"
 
           # CPU request for each API gateway; 100m is a tenth of a core.
@@ -1667,8 +1673,8 @@ connectInject:
 
       # Offset added to listener ports below 1024 to get the container port, so that Envoy needs no
       # privileges to bind it (`-map-privileged-container-ports`). For example, 8000 maps port 443
-      # to 8443. 0 leaves ports unchanged, except that `pods.restricted` then sets the offset to
-      # 8000. The Service keeps the listener's port.
+      # to 8443. 0 leaves ports unchanged, unless `pods.restricted` is enabled, in which case 0
+      # means 8000. The Service keeps the listener's port.
       mapPrivilegedContainerPorts: 0
 
       # The hook Job that creates the GatewayClass and its GatewayClassConfig on each install and
@@ -1681,8 +1687,8 @@ connectInject:
           # Resources that the scheduler reserves for each pod.
           requests:
 
-            # Memory request for the GatewayClass Job. The pod stays Pending if no node has this
-            # much available.
+            # Memory request for the GatewayClass Job. The pod will stay Pending if no node has
+            # enough unreserved memory.
             memory: "50Mi"
 
             # CPU request for the GatewayClass Job; 100m is a tenth of a core.
@@ -1709,7 +1715,7 @@ connectInject:
   # Multiport services.
   multiportServiceRegistration:
 
-    # Registers all named ports of a pod as ports of one service; for mesh workloads, this requires
+    # Registers all named ports of a pod as one multiport service. For mesh workloads, this requires
     # Consul Enterprise. If false, new pods with several named ports are rejected unless the
     # annotation `consul.hashicorp.com/connect-service-port` selects one.
     enabled: false
@@ -1722,8 +1728,8 @@ connectInject:
   # pod.
   cni:
 
-    # Installs the CNI plugin on every node (a DaemonSet), so that injected pods need no init
-    # container with NET_ADMIN. Requires `connectInject.enabled`. Required for transparent proxy on
+    # Installs the CNI plugin on every node (a DaemonSet), so that injected pods do not need the
+    # NET_ADMIN capability. Requires `connectInject.enabled`. Required for transparent proxy on
     # OpenShift.
     enabled: false
 
@@ -1766,8 +1772,8 @@ connectInject:
       # Resources that the scheduler reserves for each pod.
       requests:
 
-        # Memory request for the CNI installer. The pod stays Pending if no node has this much
-        # available.
+        # Memory request for the CNI installer. The pod will stay Pending if no node has enough
+        # unreserved memory.
         memory: "75Mi"
 
         # CPU request for the CNI installer; 100m is a tenth of a core.
@@ -1788,7 +1794,7 @@ connectInject:
     resourceQuota:
 
       # Number of system-priority pods that the ResourceQuota allows in the CNI plugin's namespace.
-      # Keep it above the node count, or some nodes will not get the plugin.
+      # Keep it above the node count, or the plugin will not run on every node.
       pods: 5000
 
     # Security context of the CNI installer pods. They run as root because they write to directories
@@ -1811,7 +1817,7 @@ connectInject:
     # filter on.
     meta: null
 
-  # Default Prometheus metrics options for sidecars. Pod annotations override them.
+  # Default options for the sidecars' Prometheus metrics. Pod annotations override them.
   metrics:
 
     # Exposes Envoy metrics on sidecars and adds Prometheus scrape annotations to their pods
@@ -1839,8 +1845,8 @@ connectInject:
   # component log levels. Changes apply when a pod is recreated.
   envoyExtraArgs: null
 
-  # PriorityClass of the injector pods (`priorityClassName`); empty for none. A high priority keeps
-  # the webhook available when nodes run low on resources.
+  # PriorityClass name for the injector pods (`priorityClassName`); empty uses the cluster's default
+  # priority. A high priority keeps the webhook available when nodes run low on resources.
   priorityClassName: ""
 
   # Additional labels for the injector pods, merged with `global.extraLabels`.
@@ -1871,7 +1877,8 @@ connectInject:
     # Resources that the scheduler reserves for each pod.
     requests:
 
-      # Memory request for the injector. The pod stays Pending if no node has this much available.
+      # Memory request for the injector. The pod will stay Pending if no node has enough unreserved
+      # memory.
       memory: "200Mi"
 
       # CPU request for the injector; 100m is a tenth of a core.
@@ -1945,10 +1952,10 @@ connectInject:
   # template.
   tolerations: null
 
-  # Binding rule selector that determines which ServiceAccounts get an ACL token for the service of
-  # the same name, as a Consul filter expression on `serviceaccount.name` and
-  # `serviceaccount.namespace`. The default excludes the shared `default` ServiceAccount. Used only
-  # with `global.acls.manageSystemACLs`.
+  # Binding rule selector, as a Consul filter expression on `serviceaccount.name` and
+  # `serviceaccount.namespace`. Each matching ServiceAccount gets an ACL token for the service of
+  # the same name. The default excludes the shared `default` ServiceAccount. Used only with
+  # `global.acls.manageSystemACLs`.
   aclBindingRuleSelector: "serviceaccount.name!=default"
 
   # Consul auth method that injected pods log in with (`-acl-auth-method`), instead of the auth
@@ -1982,9 +1989,9 @@ connectInject:
   # annotations override them.
   sidecarProxy:
 
-    # Number of Envoy worker threads (`-default-envoy-proxy-concurrency`); 0 means one per node
-    # core. The annotation `consul.hashicorp.com/consul-envoy-proxy-concurrency` overrides it per
-    # pod.
+    # Number of Envoy worker threads (`-default-envoy-proxy-concurrency`); 0 starts one thread per
+    # CPU core on the node. The annotation `consul.hashicorp.com/consul-envoy-proxy-concurrency`
+    # overrides it per pod.
     concurrency: 2
 
     # CPU and memory for each sidecar (`-default-sidecar-proxy-…`); null sets no requests or limits,
@@ -1994,7 +2001,8 @@ connectInject:
       # Resources that the scheduler reserves for each pod.
       requests:
 
-        # Memory request for each sidecar. The pod stays Pending if no node has this much available.
+        # Memory request for each sidecar. The pod will stay Pending if no node has enough
+        # unreserved memory.
         memory: null
 
         # CPU request for each sidecar; 100m is a tenth of a core.
@@ -2089,8 +2097,8 @@ connectInject:
       # Resources that the scheduler reserves for each pod.
       requests:
 
-        # Memory request for the init container of each injected pod. The pod stays Pending if no
-        # node has this much available.
+        # Memory request for the init container of each injected pod. The pod will stay Pending if
+        # no node has enough unreserved memory.
         memory: "25Mi"
 
         # CPU request for the init container of each injected pod; 100m is a tenth of a core.
@@ -2111,9 +2119,9 @@ connectInject:
 # `connectInject`, and are required for federation and peering.
 meshGateway:
 
-  # Deploys the mesh gateways. Requires `connectInject.enabled`, and is required by
-  # `global.federation` and `global.peering`. To route services through the gateways, use a
-  # ProxyDefaults, ServiceDefaults or Mesh resource.
+  # Deploys the mesh gateways. Requires `connectInject.enabled`. Required by `global.federation` and
+  # `global.peering`. To route services through the gateways, use a ProxyDefaults, ServiceDefaults
+  # or Mesh resource.
   enabled: false
 
   # Log level of the mesh gateways (`-log-level` of consul-dataplane); empty uses `global.logLevel`.
@@ -2184,16 +2192,16 @@ meshGateway:
   # DNS policy of the gateway pods (`dnsPolicy`); null uses the Kubernetes default, ClusterFirst.
   dnsPolicy: null
 
-  # Consul service name of the gateways. Must be `mesh-gateway` with `global.acls.manageSystemACLs`,
-  # because the ACL token is only valid for that name.
+  # Consul service name of the gateways. Must be `mesh-gateway` if `global.acls.manageSystemACLs` is
+  # enabled, because the ACL token is only valid for that name.
   consulServiceName: mesh-gateway
 
   # Port that the gateway container listens on, and that the Service and `hostPort` target. With
   # `hostNetwork`, the port is bound on the node.
   containerPort: 8443
 
-  # Host port for the gateway (`hostPort`), which limits each node to one gateway pod; null for
-  # none. Use it if `wanAddress.source` is NodeIP or NodeName.
+  # Host port for the gateway (`hostPort`), which limits each node to one gateway pod; null opens no
+  # host port. Set it if `wanAddress.source` is NodeIP or NodeName.
   hostPort: null
 
   # The gateways' ServiceAccount.
@@ -2210,8 +2218,8 @@ meshGateway:
     # Resources that the scheduler reserves for each pod.
     requests:
 
-      # Memory request for each mesh gateway. The pod stays Pending if no node has this much
-      # available.
+      # Memory request for each mesh gateway. The pod will stay Pending if no node has enough
+      # unreserved memory.
       memory: "100Mi"
 
       # CPU request for each mesh gateway; 100m is a tenth of a core.
@@ -2237,8 +2245,8 @@ meshGateway:
       # Resources that the scheduler reserves for each pod.
       requests:
 
-        # Memory request for the init container of each mesh gateway. The pod stays Pending if no
-        # node has this much available.
+        # Memory request for the init container of each mesh gateway. The pod will stay Pending if
+        # no node has enough unreserved memory.
         memory: "50Mi"
 
         # CPU request for the init container of each mesh gateway; 100m is a tenth of a core.
@@ -2271,7 +2279,8 @@ meshGateway:
   # template.
   nodeSelector: null
 
-  # PriorityClass of the mesh gateway pods (`priorityClassName`); empty for none.
+  # PriorityClass name for the mesh gateway pods (`priorityClassName`); empty uses the cluster's
+  # default priority.
   priorityClassName: ""
 
   # Annotations for the mesh gateway pods, as a map or a YAML string. A string is evaluated as a
@@ -2318,8 +2327,8 @@ ingressGateways:
     # The Kubernetes Service for each gateway.
     service:
 
-      # Service type for each gateway. With NodePort, the first port requires a `nodePort`, which
-      # the gateway registers in Consul.
+      # Service type for each gateway. If the type is NodePort, the first port requires a
+      # `nodePort`, which the gateway registers in Consul.
       type: ClusterIP
 
       # Service ports for each gateway; each targets the same port on the pods. The first port is
@@ -2347,8 +2356,8 @@ ingressGateways:
       # Resources that the scheduler reserves for each pod.
       requests:
 
-        # Memory request for each ingress gateway. The pod stays Pending if no node has this much
-        # available.
+        # Memory request for each ingress gateway. The pod will stay Pending if no node has enough
+        # unreserved memory.
         memory: "100Mi"
 
         # CPU request for each ingress gateway; 100m is a tenth of a core.
@@ -2365,31 +2374,31 @@ ingressGateways:
         # no limit.
         cpu: "100m"
 
-    # Affinity rules for the pods of each ingress gateway, as a map or a YAML string. A string is
+    # Affinity rules for each ingress gateway's pods, as a map or a YAML string. A string is
     # evaluated as a Helm template.
     affinity: null
 
-    # Tolerations for the pods of each ingress gateway, as a list or a YAML string. A string is
-    # evaluated as a Helm template.
+    # Tolerations for each ingress gateway's pods, as a list or a YAML string. A string is evaluated
+    # as a Helm template.
     tolerations: null
 
-    # Topology spread constraints for the pods of each ingress gateway, as a list or a YAML string.
-    # A string is evaluated as a Helm template.
+    # Topology spread constraints for each ingress gateway's pods, as a list or a YAML string. A
+    # string is evaluated as a Helm template.
     topologySpreadConstraints: ""
 
     # Node selector for each ingress gateway, as a map or a YAML string. A string is evaluated as a
     # Helm template.
     nodeSelector: null
 
-    # PriorityClass of the pods of each ingress gateway (`priorityClassName`); empty for none.
+    # PriorityClass name for each ingress gateway's pods; empty uses the cluster's default priority.
     priorityClassName: ""
 
     # Seconds that each gateway pod has to finish requests before it is killed
     # (`terminationGracePeriodSeconds`).
     terminationGracePeriodSeconds: 10
 
-    # Annotations for the pods of each ingress gateway, as a map or a YAML string. A string is
-    # evaluated as a Helm template.
+    # Annotations for each ingress gateway's pods, as a map or a YAML string. A string is evaluated
+    # as a Helm template.
     annotations: null
 
     # Consul namespace that each ingress gateway registers in. Requires Consul Enterprise and
@@ -2440,7 +2449,8 @@ terminatingGateways:
     # certificates for the external services.
     extraVolumes: []
 
-    # Credentials that the gateways add to requests.
+    # Credential injection for requests to external services. chartgen does not support this
+    # feature.
     credentialInjection: {"enabled": false, "source": "vault", "secretName": "", "processorImage": "", "vaultAgentImage": "", "processorConfigMap": "", "vaultAgentConfigMap": "", "vaultAddress": "", "vaultNamespace": "", "vaultCAConfigMap": "", "tokenAudience": "", "tokenExpirationSeconds": null, "drainSeconds": null}
 
     # The ServiceAccount of each gateway.
@@ -2456,8 +2466,8 @@ terminatingGateways:
       # Resources that the scheduler reserves for each pod.
       requests:
 
-        # Memory request for each terminating gateway. The pod stays Pending if no node has this
-        # much available.
+        # Memory request for each terminating gateway. The pod will stay Pending if no node has
+        # enough unreserved memory.
         memory: "100Mi"
 
         # CPU request for each terminating gateway; 100m is a tenth of a core.
@@ -2474,26 +2484,27 @@ terminatingGateways:
         # sets no limit.
         cpu: "100m"
 
-    # Affinity rules for the pods of each terminating gateway, as a map or a YAML string. A string
-    # is evaluated as a Helm template.
+    # Affinity rules for each terminating gateway's pods, as a map or a YAML string. A string is
+    # evaluated as a Helm template.
     affinity: null
 
-    # Tolerations for the pods of each terminating gateway, as a list or a YAML string. A string is
+    # Tolerations for each terminating gateway's pods, as a list or a YAML string. A string is
     # evaluated as a Helm template.
     tolerations: null
 
-    # Topology spread constraints for the pods of each terminating gateway, as a list or a YAML
-    # string. A string is evaluated as a Helm template.
+    # Topology spread constraints for each terminating gateway's pods, as a list or a YAML string. A
+    # string is evaluated as a Helm template.
     topologySpreadConstraints: ""
 
     # Node selector for each terminating gateway, as a map or a YAML string. A string is evaluated
     # as a Helm template.
     nodeSelector: null
 
-    # PriorityClass of the pods of each terminating gateway (`priorityClassName`); empty for none.
+    # PriorityClass name for each terminating gateway's pods; empty uses the cluster's default
+    # priority.
     priorityClassName: ""
 
-    # Annotations for the pods of each terminating gateway, as a map or a YAML string. A string is
+    # Annotations for each terminating gateway's pods, as a map or a YAML string. A string is
     # evaluated as a Helm template.
     annotations: null
 
@@ -2523,8 +2534,8 @@ webhookCertManager:
     # Resources that the scheduler reserves for each pod.
     requests:
 
-      # Memory request for webhook-cert-manager. The pod stays Pending if no node has this much
-      # available.
+      # Memory request for webhook-cert-manager. The pod will stay Pending if no node has enough
+      # unreserved memory.
       memory: "50Mi"
 
       # CPU request for webhook-cert-manager; 100m is a tenth of a core.
@@ -2560,7 +2571,7 @@ tests:
 telemetryCollector:
 
   # Deploys the telemetry collector and configures injected proxies to send telemetry to it.
-  # Requires `connectInject.enabled`, and is required by `global.metrics.datadog.otlp`.
+  # Requires `connectInject.enabled`. Required by `global.metrics.datadog.otlp`.
   enabled: false
 
   # Log level of the collector's proxy and init container; empty uses `global.logLevel`.
@@ -2575,7 +2586,8 @@ telemetryCollector:
     # Resources that the scheduler reserves for each pod.
     requests:
 
-      # Memory request for the collector. The pod stays Pending if no node has this much available.
+      # Memory request for the collector. The pod will stay Pending if no node has enough unreserved
+      # memory.
       memory: "512Mi"
 
       # CPU request for the collector; 100m is a tenth of a core.
@@ -2625,7 +2637,8 @@ telemetryCollector:
   # template.
   nodeSelector: null
 
-  # PriorityClass of the collector's pods (`priorityClassName`); empty for none.
+  # PriorityClass name for the collector's pods (`priorityClassName`); empty uses the cluster's
+  # default priority.
   priorityClassName: ""
 
   # Additional environment variables for the collector's container, as a map of name to value.
