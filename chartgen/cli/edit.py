@@ -123,7 +123,7 @@ def fix(
     paths = _find_editable_files(
         files, search, output, skip_others=skip_others, only_diff=only_diff, edits_deployments=True
     )
-    context = EditContext(paths, others, _read_build_file_or_defaults(output), since, search.deployments)
+    context = _create_context(paths, others, since, search, output)
     # -f and chartgen.yaml state how a values file is used, and take precedence over its deployments
     paths = [
         path
@@ -166,7 +166,7 @@ def migrate(
     paths = _find_editable_files(
         files, search, output, skip_others=skip_others, only_diff=only_diff and not search.deployments
     )
-    context = EditContext(paths, others, _read_build_file_or_defaults(output), since, search.deployments)
+    context = _create_context(paths, others, since, search, output)
     edit_deployments.print_upgrade_steps(search.deployments, paths, since, output)
     pinned = {} if since else {path: version for path in paths if (version := context.find_chart_version(path))}
     for path, version in pinned.items():
@@ -216,7 +216,12 @@ def tidy(
     sources = load_values_files(below)
     search = _find_deployments_using_files(files)
     paths = _find_editable_files(files, search, output, skip_others=skip_others, only_diff=only_diff)
-    context = EditContext(paths, (), _read_build_file_or_defaults(output), since, search.deployments)
+    context = _create_context(paths, (), since, search, output)
+    if not below and (undeclared := [path for path in paths if not context.has_known_layers(path)]):
+        output.info(
+            f"no chartgen.yaml or deployment lists {', '.join(map(get_display_name, undeclared))}; assuming that "
+            "any base file is in the same repository or directory (otherwise, pass it with -f)"
+        )
 
     def edit(text: str, name: str) -> EditResult:
         overrides = () if below else context.list_overrides(name)
@@ -248,6 +253,13 @@ def suggest_fix(findings: Sequence[Finding], snapshots: Sequence[Snapshot] = ())
             corrected += [file for finding in fixed if (file, finding.code, finding.path) in fixable]
     command = format_file_command("fix", corrected)
     return f"To fix {len(corrected)} of them, run:\n  {command}" if corrected else ""
+
+
+def _create_context(
+    paths: Sequence[str], others: Sequence[str], since: str | None, search: DeploymentSearch, output: Output
+) -> EditContext:
+    build_file = _read_build_file_or_defaults(output)
+    return EditContext(paths, others, build_file, since, search.deployments, search_repository=True)
 
 
 def _read_build_file_or_defaults(output: Output) -> BuildFile:

@@ -2,7 +2,7 @@
 
 import os
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from functools import cached_property
 from pathlib import Path
@@ -10,9 +10,11 @@ from pathlib import Path
 from chartgen.compiler.options import Options
 from chartgen.discovery import classify, parent_values
 from chartgen.discovery.deployment import Deployment
+from chartgen.discovery.walk import find_git_root, is_project_directory, walk_files
 from chartgen.findings import KeyPath, Rejected
 from chartgen.project import BuildFile
 from chartgen.project.file_source import DiskFiles, ValuesFiles
+from chartgen.project.file_users import FileUser, FileUserFinder
 from chartgen.project.targets import TargetFinder
 from chartgen.rewrite import deployment_values, tidy
 from chartgen.rewrite.safety import ReleaseContext
@@ -35,7 +37,8 @@ class EditContext:
     """The other values files, targets and Helm releases that are relevant to editing the files at `paths`.
 
     `others` are the release's other values files, if the user passed any. `since` is the deployed chart version, if the
-    user passed it. `deployments` are the repository's deployments.
+    user passed it. `deployments` are the repository's deployments. With `search_repository`, a file whose layers are
+    unknown may override any values file in its repository, and not only its neighbors.
     """
 
     def __init__(
@@ -45,10 +48,18 @@ class EditContext:
         build_file: BuildFile,
         since: str | None = None,
         deployments: Sequence[Deployment] = (),
+        *,
+        search_repository: bool = False,
     ) -> None:
         self._since, self._deployments = since, deployments
-        self._others, self._finder, self._values_files = others, TargetFinder(build_file), ValuesFiles(DiskFiles())
-        self._neighbors = _read_neighboring_values(paths)
+        self._others, self._finder, self._charts = others, TargetFinder(build_file), FileUserFinder()
+        self._values_files: dict[str, ValuesFiles] = {}
+        self._neighbors = _read_consul_values(_list_neighbors(paths))
+        self._undeclared = [path for path in paths if search_repository and not self.has_known_layers(path)]
+
+    def has_known_layers(self, file: str) -> bool:
+        """Return whether the command line, a chart of `chartgen.yaml` or a deployment states a file's layers."""
+        return bool(self._others or self.is_in_build_file(file) or self._find_deployment_layers(file))
 
     def find_chart_version(self, file: str) -> str | None:
         """Return the oldest chart version that a file is deployed with, or None if that is unknown."""
@@ -60,7 +71,14 @@ class EditContext:
 
     def is_in_build_file(self, file: str) -> bool:
         """Return whether a chart of `chartgen.yaml` uses a file."""
-        return bool(self._finder.find_builds([file]))
+        return bool(self._charts.find_users(file))
+
+    def _load_chart_layers(self, chart: FileUser, file: str) -> tuple[LoadedValues, LoadedValues]:
+        """Load a chart's values below and above `file`."""
+        values_files = self._values_files.setdefault(chart.root, ValuesFiles(DiskFiles(chart.root)))
+        build, index = chart.build, chart.layers.index(os.path.realpath(file))
+        below, above = build._replace(files=build.files[:index], inline_values=()), build.files[index + 1 :]
+        return below.load_values(values_files), build._replace(files=above).load_values(values_files)
 
     def _find_deployment_layers(self, file: str) -> list[tuple[Deployment, int]]:
         """Return each deployment that has a file as a layer, with the index of that layer."""
@@ -76,8 +94,11 @@ class EditContext:
         layers = [
             layer for deployment, index in self._find_deployment_layers(file) for layer in deployment.layers[:index]
         ]
+        in_charts = [self._load_chart_layers(chart, file)[0] for chart in self._charts.find_users(file)]
+        sources = [*(layer.source for layer in layers), *(lower for loaded in in_charts for lower in loaded.sources)]
         return [
-            *(path for layer in layers for path in tidy.find_changed_defaults(layer.source.data)),
+            *(path for lower in sources for path in tidy.find_changed_defaults(lower.data)),
+            *(() for loaded in in_charts if loaded.findings),
             *(unknown.path for layer in layers for unknown in layer.unknown),
         ]
 
@@ -111,11 +132,10 @@ class EditContext:
             )
             for deployment, index in self._find_deployment_layers(file)
         ]
-        for build in self._finder.find_builds([file]):
-            loaded = build.load_values(self._values_files)
-            index = next((i for i, other in enumerate(loaded.sources) if _is_same_file(other.name, file)), 0)
-            candidates = (build.configured_target, *self._finder.add_previous_version(build).candidates)
-            below, above = loaded.sources[:index], loaded.sources[index + 1 :]
+        for chart in self._charts.find_users(file):
+            finder = self._finder if _is_same_file(chart.root, ".") else TargetFinder(root=chart.root)
+            candidates = (chart.build.configured_target, *finder.add_previous_version(chart.build).candidates)
+            below, above = (loaded.sources for loaded in self._load_chart_layers(chart, file))
             releases.append(ReleaseContext(below, above, since=since, options=Options(candidates=candidates)))
         real_path = os.path.realpath(file)
         neighbors = [other for path, sources in self._neighbors.items() if path != real_path for other in sources]
@@ -133,9 +153,11 @@ class EditContext:
 
     @cached_property
     def _changed_defaults(self) -> dict[str, frozenset[KeyPath]]:
+        roots = {_find_search_root(Path(path)) for path in self._undeclared if Path(path).is_file()}
+        distant = _read_consul_values(file for root in roots for file in _iter_yaml_files(root))
         return {
             path: frozenset().union(*(tidy.find_changed_defaults(merge_sources([values])) for values in sources))
-            for path, sources in self._neighbors.items()
+            for path, sources in (distant | self._neighbors).items()
         }
 
     @cached_property
@@ -147,11 +169,27 @@ def _is_same_file(left: str, right: str) -> bool:
     return os.path.realpath(left) == os.path.realpath(right)
 
 
-def _read_neighboring_values(paths: Sequence[str]) -> dict[str, list[Source]]:
-    """Load the Consul values from `paths` and from the YAML files in the same directories, keyed by real path."""
+def _list_neighbors(paths: Sequence[str]) -> list[Path]:
+    """Return `paths` and the YAML files in the same directories."""
     files = [Path(path) for path in paths if path != "-"]
+    return sorted({*files, *(sibling for path in files for sibling in path.parent.glob("*.y*ml"))})
+
+
+def _find_search_root(file: Path) -> Path:
+    """Return a file's git repository, or else the current directory if it contains the file, or else its directory."""
+    directory = file.parent.resolve()
+    return find_git_root(directory) or (Path.cwd() if directory.is_relative_to(Path.cwd()) else directory)
+
+
+def _iter_yaml_files(root: Path) -> Iterator[Path]:
+    if is_project_directory(root):
+        yield from (file for file in walk_files(root, skip_unreadable=True) if file.suffix in (".yaml", ".yml"))
+
+
+def _read_consul_values(files: Iterable[Path]) -> dict[str, list[Source]]:
+    """Load the files that hold Consul values, keyed by real path."""
     neighbors = {}
-    for file in sorted({*files, *(sibling for path in files for sibling in path.parent.glob("*.y*ml"))}):
+    for file in files:
         try:
             loaded = source.read_file(str(file))
         except Rejected:
