@@ -701,6 +701,18 @@ advice:
     - Upgrade, restart one mesh workload, and check that it works before you restart the others.
     source: "Consul on Kubernetes: Enable transparent proxy mode"
 
+  options-in-volume:
+    consequence: loses-data
+    label: may split the cluster
+    about: configuration in extraVolumes
+    reason: >-
+      the options for $feature may come from a loaded volume, which chartgen cannot read. The upgrade is safe
+      only if the agents end up with the same options as before
+    steps:
+    - Compare the options for $feature before and after the upgrade, including the files in the loaded volumes. If they are the same, upgrade in one step.
+    - If they differ, put the volumes' options in extraConfig in copies of both values files, remove `load` there, and run `diff` on the copies for the steps.
+    source: "Consul on Kubernetes: Helm chart reference, “extraVolumes”"
+
   loaded-volumes:
     consequence: restarts
     label: *operator

@@ -4,7 +4,7 @@ Level 0 is "disabled". The levels and the steps between them are in `schema/_con
 """
 
 from collections.abc import Callable, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import pairwise, product
 from typing import Any
 
@@ -37,7 +37,12 @@ class EncryptionMode:
 
 def check_gossip_change(old: Servers, new: Servers) -> Iterator[Advice]:
     """Report a change of the gossip encryption level or key."""
-    yield from _check_encryption("gossip-encryption", old, new, _read_gossip_encryption)
+    before, after = old.agents[0], new.agents[0]
+    is_key_hidden = not before.gossip_key and not after.gossip_key and before.loaded_volumes != after.loaded_volumes
+    if is_key_hidden and not old.is_single_agent_cluster:
+        yield _create_unknown_advice("gossip-encryption")
+    else:
+        yield from _check_encryption("gossip-encryption", old, new, _read_gossip_encryption)
     old_key, new_key = (side.agents[0].gossip_key for side in (old, new))
     if old_key and new_key and old_key != new_key:
         yield create_advice("gossip-key", old)
@@ -53,11 +58,25 @@ def check_tls_change(old: Servers, new: Servers) -> Iterator[Advice]:
 def check_acl_change(old: Servers, new: Servers) -> Iterator[Advice]:
     """Report a change of the ACL level, and a default intention policy that changes to deny."""
     first, last = _read_acl_level(old), _read_acl_level(new)
-    if first != last:
+    if first != last and (_may_load_acl_options(old) or _may_load_acl_options(new)):
+        yield _create_unknown_advice("acls")
+    elif first != last:
         yield _Migration("acls", old, new).create_migration_advice(first, last, is_safe=abs(first - last) == 1)
     # the step to level 2 has the same warning
     if "mesh" in old.features and _has_default_deny(new) and not _has_default_deny(old) and not first < last == 2:
         yield create_advice("intentions-deny", old)
+
+
+def _may_load_acl_options(servers: Servers) -> bool:
+    """Return whether a loaded volume may set an option that determines the ACL level."""
+    acl = get_map(servers.configuration, "acl")
+    return bool(servers.agents[0].loaded_volumes) and not {"enabled", "default_policy"} <= acl.keys()
+
+
+def _create_unknown_advice(name: str) -> Advice:
+    """Return advice for the migration `name` when its options may come from a loaded volume."""
+    about = bundle.load_table("consul_changes")["migrations"][name]["about"]
+    return replace(create_advice("options-in-volume", feature=about), about=about)
 
 
 def _read_gossip_encryption(agents: AgentGroup, _: Servers) -> EncryptionMode:
@@ -103,6 +122,9 @@ def _check_encryption(
     """
     before, after = ([read(agents, side) for agents in side.agents] for side in (old, new))
     if {*before} == {*after}:
+        return
+    if any(agents.loaded_volumes and not read(agents, side).decrypts for side in (old, new) for agents in side.agents):
+        yield _create_unknown_advice(name)
         return
     migration = _Migration(name, old, new)
     if not new.is_single_agent_cluster and not _can_communicate(after, after):

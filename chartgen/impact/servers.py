@@ -18,6 +18,8 @@ Objects = Sequence[Mapping[str, Any]]
 _FLAG = re.compile(r"-([a-z0-9-]+)=([^\s\\]*)")
 # an option on the command line of a client agent, with its enclosing blocks: `tls { verify_outgoing = true }`
 _HCL = re.compile(r"""-hcl='((?:\w+ \{ )*\w+) = (true|false|"[^"'\\]*")[ }]*'""")
+# a flag that loads configuration from one of the user's `extraVolumes`
+_LOADED_VOLUME = re.compile(r"-config-(?:dir|file)=(\S*/userconfig/\S+)")
 # the key that a Vault agent template reads from a secret
 _VAULT_KEY = re.compile(r'\.Data\.data(?:\.| ")([\w.-]*\w)')
 # the injector flags that determine the Consul namespace or partition of services
@@ -38,6 +40,8 @@ class AgentGroup(NamedTuple):
     extra_config: Mapping[str, Any]
     # the gossip key or a reference to the key; "" if there is no key
     gossip_key: str
+    # the paths in `extraVolumes` that the agents load more configuration from, whose content is unknown
+    loaded_volumes: frozenset[str] = frozenset()
 
     @property
     def rpc_tls(self) -> Mapping[str, Any]:
@@ -170,13 +174,15 @@ def _read_agent_group(role: str, workload: Mapping[str, Any], objects: Objects) 
         configuration = merging.apply_defaults(options, configuration)
         if file == "extra-from-values.json":
             extra_config = options
-    for key, value in _HCL.findall(" ".join(map(str, agent.get("command") or ()))):
+    command = " ".join(map(str, agent.get("command") or ()))
+    for key, value in _HCL.findall(command):
         configuration = tree.replace_value(
             configuration, tuple(key.split(" { ")), value.strip('"') if value[0] == '"' else value == "true"
         )
     variable = next((entry for entry in list_child_maps(agent, "env") if entry.get("name") == "GOSSIP_KEY"), None)
     key = configuration.get("encrypt") or (json.dumps(variable, sort_keys=True) if variable else "")
-    return AgentGroup(role, configuration, extra_config, str(key or find_vault_secret(workload, "gossip.txt")))
+    gossip_key = str(key or find_vault_secret(workload, "gossip.txt"))
+    return AgentGroup(role, configuration, extra_config, gossip_key, frozenset(_LOADED_VOLUME.findall(command)))
 
 
 def iter_config_files(pod: Mapping[str, Any], objects: Objects) -> Iterator[tuple[str, Mapping[str, Any]]]:

@@ -170,3 +170,23 @@ def test_primary_datacenter_is_read_from_the_server_configuration(tmp_path: Path
     base = ROOT / "examples" / "federation-secondary.yaml"
     told = consul.advise_on_consul_changes(compare_sides(base, f"{base},global.federation.primaryDatacenter=dc9"))
     assert {one.about for one in told} == {"primary datacenter"}
+
+
+@pytest.mark.parametrize(
+    ("options", "about"),
+    [
+        ({"encrypt": "pUqJrVyVRj5jsiYEkM/tFQYfWyJIv4s3XkvDwy7Cu5s="}, "gossip encryption"),
+        ({}, "gossip encryption"),
+        ({"tls": {"defaults": {"ca_file": "/ca.pem", "verify_outgoing": True}}}, "TLS"),
+        ({"acl": {"enabled": True, "default_policy": "deny"}}, "ACLs"),
+    ],
+)
+def test_options_in_a_loaded_volume_are_unknown(tmp_path: Path, options: dict[str, Any], about: str) -> None:
+    inline, loaded = tmp_path / "inline.yaml", tmp_path / "loaded.yaml"
+    inline.write_text(json.dumps({"server": {"replicas": 3, "extraConfig": json.dumps(options)}}))
+    volume = {"type": "secret", "name": "options", "load": True}
+    loaded.write_text(json.dumps({"server": {"replicas": 3, "extraVolumes": [volume]}}))
+    for sides in ((inline, loaded), (loaded, inline)):
+        (advice,) = (one for one in consul.advise_on_consul_changes(compare_sides(*sides)) if one.about == about)
+        assert (advice.consequence, advice.label) == ("loses-data", "may split the cluster")
+        assert not any(step.edits or step.commands for step in advice.steps)

@@ -12,6 +12,7 @@ RUNNING = {
     "global": {"name": "consul", "tls": {"enabled": True}, "acls": {"manageSystemACLs": True}},
     "server": {"replicas": 3},
 }
+GOSSIP = "global.gossipEncryption.autoGenerate=true"
 CLIENTS = "client.enabled=true"
 EXTERNAL = "server.enabled=false,externalServers.enabled=true,externalServers.hosts[0]=a.example,insecure.yaml"
 TOKEN = "global.acls.bootstrapToken.secretKey=token,global.acls.bootstrapToken.secretName"
@@ -92,7 +93,7 @@ def test_change_that_breaks_the_cluster_fails_the_gate(tmp_path: Path, old: str,
             f"{VAULT},{VAULT_CA}.address=https://v,{VAULT_CA}.rootPKIPath=r,{VAULT_CA}.intermediatePKIPath=i",
             "mesh CA",
         ),
-        ("", "volume.yaml", "configuration in extraVolumes"),
+        (GOSSIP, f"volume.yaml,{GOSSIP}", "configuration in extraVolumes"),
         ("", "mutual-tls.yaml", "other agent options"),
         ("", "segment.yaml", "other agent options"),
     ],
