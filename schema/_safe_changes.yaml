@@ -67,9 +67,6 @@ fields:
   - spec.template.spec.*ontainers.*.env.*LOG_LEVEL
   - spec.template.spec.*ontainers.*.env.CONSUL_API_TIMEOUT
   - spec.template.spec.*ontainers.*.env.DD_*
-  - spec.template.spec.*ontainers.*.env.GOGC
-  - spec.template.spec.*ontainers.*.env.GOMAXPROCS
-  - spec.template.spec.*ontainers.*.env.GOMEMLIMIT
   - spec.template.spec.*ontainers.*.env.OTEL_*
   - spec.template.spec.*ontainers.*.env.TZ
 - kinds: *workloads

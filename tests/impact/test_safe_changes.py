@@ -95,3 +95,8 @@ def test_only_patch_release_of_the_same_image_is_a_patch(running: Objects, image
 )
 def test_change_to_server_storage_may_lose_data(running: Objects, old: str, new: str) -> None:
     assert predict_consequence(change_servers(running, old, new)) == "loses-data"
+
+
+@pytest.mark.parametrize("name", ["GOGC", "GOMAXPROCS", "GOMEMLIMIT"])
+def test_go_runtime_variable_is_major(running: Objects, name: str) -> None:
+    assert choose_bump(change_value(running, "server.extraEnvironmentVars", {name: "2Gi"})) == "major"
