@@ -81,7 +81,7 @@ def diff(
 ) -> int:
     """Compare two states of a Helm release and preview the upgrade.
 
-    OLD and NEW can each be values (comma-separated files and KEY=VALUE pairs; the last wins), a chart (a directory or
+    OLD and NEW can each be values (comma-separated files and KEY=VALUE pairs; pairs win), a chart (a directory or
     archive, optionally followed by a comma and values), or manifests (a file, or - for the output of `helm get
     manifest`). On both sides, -f files are merged below the values and --set flags above them. With --chart, the latest
     version of a chart in chartgen.yaml is compared with a fresh build.
@@ -119,6 +119,8 @@ def diff(
             gaps: list[Finding] = []
         else:
             old, new = _resolve_state_arguments(old, new, inputs, has_revision=changed_since is not None)
+            if any(map(comparison.has_assignment_before_file, (old, new))):
+                output.info("warning: KEY=VALUE overrides every file, including later ones; put it after the files")
             options = Options(**compiling._asdict(), selection=build_file.selection, transforms=adjustments.load())
             options = options.with_target_candidates(
                 target_flags, *_iter_target_candidates(old, new, inputs, build_file)

@@ -15,6 +15,7 @@ from chartgen.diff.state import ReleaseState
 from chartgen.findings import Finding, Rejected
 from chartgen.project import FILE
 from chartgen.project.entries import expand_charts
+from chartgen.project.file_users import FileUserFinder
 from chartgen.project.revision import Revision
 from chartgen.target import resolve_target
 from chartgen.values import files, source
@@ -64,8 +65,12 @@ def read_states_since_revision(
         hint = "if the file was renamed, commit the rename separately; for a first installation, omit --fail-on"
         gaps.append(Finding("cannot-compare", f"cannot compare: {new.name} did not exist at {label}", hint=hint))
         warnings.append(Finding("no-release", f"comparing with {old.name}", hint=""))
+    message = ""
     if uncovered := _find_other_changed_input(revision, [*_iter_input_paths(state_files, inputs, adjustments)]):
         message = f"{uncovered} has changed since {label}, and comparing one file does not cover that change"
+    elif any(_has_file_changed(revision, path) for path in (*inputs.files, *state_files)):
+        message = _describe_omitted_layer(state_files, inputs)
+    if message:
         hint = f"omit the FILE argument to compare the charts in {FILE}"
         gaps.append(Finding("cannot-compare", f"cannot compare: {message}", hint=hint))
         warnings.append(Finding("cannot-compare", message, "unwise", hint=hint))
@@ -84,11 +89,27 @@ def _find_other_changed_input(revision: Revision, compared: list[str]) -> str:
         if paths.isdisjoint(map(os.path.normpath, build.files)):
             continue
         for path in filter(None, (*build.files, *build.patches, build.digests, build.baseline)):
-            if os.path.normpath(path) in paths or not Path(path).is_file():
-                continue
-            old = revision.read(path) if revision.has(path) else None
-            if old != Path(path).read_bytes() and (old is not None or not revision.is_unversioned(path)):
+            if os.path.normpath(path) not in paths and _has_file_changed(revision, path):
                 return path
+    return ""
+
+
+def _has_file_changed(revision: Revision, path: str) -> bool:
+    """Return whether a file in the working tree is new or modified, unless git ignores it."""
+    if not Path(path).is_file():
+        return False
+    old = revision.read(path) if revision.has(path) else None
+    return old != Path(path).read_bytes() and (old is not None or not revision.is_unversioned(path))
+
+
+def _describe_omitted_layer(state_files: list[str], inputs: ValuesArguments) -> str:
+    """Describe values that a chart merges with the compared file but the command line omits, or return ""."""
+    compared = set(map(os.path.realpath, (*inputs.files, *state_files)))
+    for chart in FileUserFinder().find_users(state_files[-1]):
+        omitted = [name for name, path in zip(chart.build.files, chart.layers, strict=True) if path not in compared]
+        if omitted or chart.build.inline_values:
+            layer = omitted[0] if omitted else f"`set` in {FILE}"
+            return f"chart {chart.build.name} merges {state_files[-1]} with {layer}, which this comparison omits"
     return ""
 
 

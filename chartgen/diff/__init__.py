@@ -34,9 +34,9 @@ def load_states(
 ) -> tuple[ReleaseState, ReleaseState]:
     """Load the two states specified on the command line.
 
-    A state is a comma-separated list of values files and assignments such as `server.replicas=5`. Later ones override
-    earlier ones. The list may begin with a chart (a directory or archive). `-` is standard input. `common` holds the
-    files and flags for both states.
+    A state is a comma-separated list of values files and assignments such as `server.replicas=5`. Later files
+    override earlier ones, and assignments override all files. The list may begin with a chart (a directory or archive).
+    `-` is standard input. `common` holds the files and flags for both states.
 
     Errors in the old values are summarized in one finding, because the new values may correct them. Raise `Rejected`
     with all other errors, or if the old file is not a values file.
@@ -157,6 +157,12 @@ def _split_state_argument(text: str) -> list[str]:
         else:
             parts.append(piece)
     return parts
+
+
+def has_assignment_before_file(text: str) -> bool:
+    """Return whether a state argument lists a file after an assignment, which still overrides that file."""
+    is_assignment = [*map(_is_assignment, _split_state_argument(text))]
+    return is_assignment != sorted(is_assignment)
 
 
 def has_only_assignments(text: str) -> bool:

@@ -84,3 +84,16 @@ def test_changed_input_of_the_same_chart_fails_the_gate_of_one_file(file: str) -
     write_files({file: SMALL})
     result = compare("values.yaml")
     assert (result.returncode, f"{file} has changed" in result.stdout) == (1, True)
+
+
+def test_omitted_layer_fails_the_gate() -> None:
+    charts = "charts: [{name: consul, values: [base.yaml, values.yaml]}]\n"
+    commit({"base.yaml": LARGE, "values.yaml": "server: {storage: 10Gi}\n", "chartgen.yaml": charts})
+    write_files({"values.yaml": "server: {replicas: 1}\n"})
+    result = compare("values.yaml")
+    assert (result.returncode, "which this comparison omits" in result.stdout) == (1, True)
+
+
+def test_assignment_before_a_file_warns() -> None:
+    write_files({"values.yaml": REPLICAS})
+    assert "overrides every file" in run_chartgen("diff", "values.yaml", "server.replicas=3,values.yaml").stderr
