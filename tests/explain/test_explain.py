@@ -46,7 +46,7 @@ def test_value_is_described() -> None:
         r"             set by: values\.yaml:2",
         r"  affects    ConfigMap/RELEASE-consul-server-config  templates/server-config-configmap\.yaml",
         r"             StatefulSet/RELEASE-consul-server  templates/server-statefulset\.yaml",
-        r".*server-replicas-even: An even number of servers .*",
+        r".*server-replicas-even: The number of servers should be odd.*",
     ):
         assert re.search(f"^{line}$", shown, re.MULTILINE), (line, shown)
 

@@ -130,11 +130,11 @@ def test_inapplicable_fix_does_not_block_others() -> None:
 def test_diff_option_writes_nothing(tmp_path: Path) -> None:
     file = tmp_path / "values.yaml"
     file.write_text(TEXT)
-    done = run_chartgen("fix", "--diff", str(file))
+    done = run_chartgen("fix", "--unsafe-fixes", "--diff", str(file))
     assert "would fix: " in done.stderr and "no files were changed" in done.stderr and "fixed: " not in done.stderr
     assert "+  replicas" in done.stdout
     assert file.read_text() == TEXT
-    run_chartgen("fix", str(file))
+    run_chartgen("fix", "--unsafe-fixes", str(file))
     assert "replicas:" in file.read_text()
 
 

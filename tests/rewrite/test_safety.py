@@ -8,7 +8,7 @@ from chartgen.compiler import pipeline
 from chartgen.rewrite.safety import find_upgrade_risk
 from tests.support.commands import run_chartgen
 
-HARMLESS = "client:\n  enable: true\n"
+HARMLESS = "syncCatalog:\n  logLeve: debug\n"
 
 
 def fix(directory: Path, text: str, *options: str) -> tuple[str, str]:
@@ -31,7 +31,7 @@ def fix(directory: Path, text: str, *options: str) -> tuple[str, str]:
 )
 def test_only_harmless_fixes_are_applied(unsafe: str, tmp_path: Path) -> None:
     text, messages = fix(tmp_path, unsafe + HARMLESS, "--from", "2.0.3")
-    assert text == unsafe + "client:\n  enabled: true\n"
+    assert text == unsafe + "syncCatalog:\n  logLevel: debug\n"
     assert "note[unsafe-fix]" in messages
     assert "--unsafe-fixes" in messages
 

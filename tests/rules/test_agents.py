@@ -11,6 +11,7 @@ from chartgen.findings import format_path
 from chartgen.schema import bundled_paths
 from chartgen.values import source
 from tests.support.checked import check_sources
+from tests.support.hints import strip_caveat
 from tests.support.typos import KINDS, misspell
 from tools import agent_options, schema_build
 
@@ -102,7 +103,7 @@ def test_typo_in_any_option_is_reported_and_fixable(kind: str) -> None:
     # rules look at the text as a whole
     findings = [one for one in found if len(one.path) > 2]
     assert sorted(format_path(one.path) for one in findings) == sorted(meant)
-    right = [one for one in findings if one.hint == f"did you mean {meant[format_path(one.path)]}?"]
+    right = [one for one in findings if strip_caveat(one.hint) == f"did you mean {meant[format_path(one.path)]}?"]
     assert len(right) >= 0.97 * len(meant)
 
 
@@ -140,4 +141,4 @@ def test_configuration_that_an_agent_rejects_is_an_error(
         (one,) = [one for one in findings if one.path[:2] == (component, "extraConfig")]
         assert (one.code, one.severity) == (code, "error")
         meant = hint if hint.startswith("{") else f"{component}.extraConfig.{hint}"
-        assert one.hint == (f"did you mean {meant}?" if code == "unknown-key" else hint)
+        assert strip_caveat(one.hint) == (f"did you mean {meant}?" if code == "unknown-key" else hint)

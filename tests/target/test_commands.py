@@ -53,7 +53,7 @@ def write_manifests(directory: Path, values: Any, **options: Any) -> None:
 
 def test_build_stays_on_the_previous_consul_version(project: Path) -> None:
     build(project, "--consul", "1.21")
-    result = run_chartgen("build", "-f", "values.yaml", "--set", "ui.service.type=NodePort", cwd=project)
+    result = run_chartgen("build", "-f", "values.yaml", "--set", "global.logLevel=debug", cwd=project)
     assert result.stdout.startswith("consul 0.1.1, a patch bump")
     assert "Consul 1.21 (from the previous version: consul 0.1.0)" in result.stderr
     assert "to upgrade, pass --consul 2.0" in result.stderr
@@ -96,7 +96,7 @@ def test_diff_withholds_the_upgrade_if_the_chart_leaves_pinned_images_behind(tmp
     archive = build(tmp_path, "--consul", consul, "--lenient")["archive"]
     result = run_chartgen("diff", "running.yaml", archive, "--fail-on", "loses-data", cwd=tmp_path)
     assert result.returncode == 1
-    assert "Build with --consul 1.21 to stay" in result.stdout
+    assert "Build with --consul 1.21 to keep" in result.stdout
     assert "helm upgrade" not in result.stdout
 
 

@@ -1,7 +1,6 @@
 """Unknown keys are always reported, with a suggestion for the intended key."""
 
 import random
-import re
 from collections.abc import Iterator
 from typing import Any
 
@@ -13,6 +12,7 @@ from chartgen.schema import nodes, suggest
 from chartgen.validation import unknown_keys
 from chartgen.values import source
 from tests.support.checked import check_sources
+from tests.support.hints import strip_caveat
 from tests.support.typos import KINDS, misspell
 
 # these maps accept any key
@@ -67,11 +67,6 @@ def _put(values: dict[str, Any], path: KeyPath, value: Any) -> None:
     values[str(path[-1])] = value
 
 
-def strip_caveat(hint: str) -> str:
-    """Remove the warning about running clusters, which tests/findings/test_caveats.py covers."""
-    return re.sub(r"\.? Changing \S+ can disrupt a running cluster; run `chartgen diff` first$", "", hint)
-
-
 def list_findings(values: dict[str, Any]) -> list[Finding]:
     found = check_sources([source.read_mapping(values)]).findings
     return [one for one in found if one.severity != "note"]
@@ -85,7 +80,13 @@ def test_every_typo_is_reported_once_with_the_right_suggestion(kind: str) -> Non
     # one section at a time, because reports are capped at 500 findings
     findings = [one for key, section in values.items() for one in list_findings({key: section})]
     assert sorted(map(format_path, (one.path for one in findings))) == sorted(map(format_path, meant))
-    right = [one for one in findings if strip_caveat(one.hint) == f"did you mean {format_path(meant[one.path])}?"]
+    # the hint for a misspelled section names the section or the value in it
+    right = [
+        one
+        for one in findings
+        for path in {meant[one.path], meant[one.path][: len(one.path)]}
+        if strip_caveat(one.hint) == f"did you mean {format_path(path)}?"
+    ]
     assert len(right) >= 0.99 * len(meant)
 
 

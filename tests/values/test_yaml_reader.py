@@ -46,7 +46,10 @@ def test_random_document_parses_as_in_helm(seed: int) -> None:
         assert_same_as_helm(yaml_texts.draw_document(random), OURS_ALONE)
     for _ in range(sample_size(100)):
         # almost YAML; libyaml rejects slightly more than its Go port
-        assert_same_as_helm(yaml_texts.corrupt(yaml_texts.draw_document(random), random), {*OURS_ALONE, "yaml-syntax"})
+        assert_same_as_helm(
+            yaml_texts.corrupt(yaml_texts.draw_document(random), random),
+            {*OURS_ALONE, "yaml-syntax", "first-key-indented"},
+        )
 
 
 # what stands where, in blocks and between brackets
