@@ -44,9 +44,9 @@ def add_caveats(finding: Finding) -> Finding:
     # a finding about `pods` is for a user who already relies on it
     if _PODS_KEY.search(hint) and finding.path[:1] != ("pods",):
         hint = _append_sentence(hint, "The official chart ignores `pods`")
-    # removing a misspelled key is harmless; only setting the intended key can disrupt a cluster
-    misspelled = finding.path if finding.meant else None
-    edits = (edit for edits in hint.alternatives for edit in edits if edit.path != misspelled)
+    # removing an unknown key is harmless; only setting the intended key can disrupt a cluster
+    unknown_key = finding.path if finding.code == "unknown-key" else None
+    edits = (edit for edits in hint.alternatives for edit in edits if edit.path != unknown_key)
     keys = [format_path(edit.path) for edit in edits if _is_disruptive(edit)]
     # the fix for a vulnerability is a patch release of the same image
     if keys and finding.code != "known-hole" and "`chartgen diff`" not in hint:

@@ -28,7 +28,8 @@ def reader_of(cluster: Cluster, folder: Path) -> Reader:
 def test_the_readme(cluster: Cluster, tmp_path: Path) -> None:
     reader, before = reader_of(cluster, tmp_path), list_objects(cluster.api, NAMESPACE)
     try:
-        reader.run(blocks("README.md")[0], leave_out="uv ")
+        (build,) = (block for block in blocks("README.md") if "helm install" in block)
+        reader.run(build)
         assert cluster.helm.status("consul", NAMESPACE)["info"]["status"] == "deployed"
     finally:
         wipe(cluster.api, NAMESPACE, before)

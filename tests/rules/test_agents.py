@@ -118,7 +118,7 @@ def test_production_configuration_is_accepted(form: Any) -> None:
     ("config", "code", "hint"),
     [
         ({"enable_debgu": True}, "unknown-key", "enable_debug"),
-        ({"acl": {"tokns": {"agent": "a"}}}, "unknown-key", "acl.tokens.agent"),
+        ({"acl": {"tokns": {"agent": "Zq7"}}}, "unknown-key", "acl.tokens.agent"),
         ({"node_ttl": "10s"}, "unknown-key", '{"dns_config": {"node_ttl": …}}'),
         ({"connect": [{"ca_confg": {"leaf_cert_ttl": "1h"}}]}, "unknown-key", "connect[0].ca_config"),
         ({"tls": {"http": {"verify_incoming": True}}}, "unknown-key", "tls.https.verify_incoming"),
