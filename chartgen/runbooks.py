@@ -30,6 +30,10 @@ _PLACEHOLDER_NOTES = {
     PIPE_PLACEHOLDER: f"The steps cannot read your pipe again. Replace {PIPE_PLACEHOLDER} with a file that has the "
     "same content.",
 }
+_ADOPTION_NOTE = (
+    'If the release still runs the official chart, first follow "Adopt a running release" in the documentation. '
+    "These steps install a compiled chart, and Helm will delete any CRD that it lacks, with all its custom resources."
+)
 _DIRECTORY = "_runbooks"
 _SUFFIX = ".md.j2"
 _SECRET_IN_OPTIONS = (
@@ -99,7 +103,7 @@ def render_runbook(name: str, checked: CheckResult, target: Target, rebuild: Reb
     paragraphs = (
         f"# {module.title}",
         describe_placeholders(target, text),
-        *(_describe_rebuild(rebuild) if has_build else ()),
+        *((_ADOPTION_NOTE, *_describe_rebuild(rebuild)) if has_build else ()),
         text.strip(),
     )
     return Runbook(name, module.title, blockers, "\n\n".join(filter(None, paragraphs)) + "\n")

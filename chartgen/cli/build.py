@@ -36,6 +36,7 @@ from chartgen.publishing.version import (
 )
 from chartgen.report.finding import attach_fallback_locations
 from chartgen.report.formats import FORMATS
+from chartgen.secrets.search import find_secrets
 from chartgen.target import TargetCandidate, resolve_target
 from chartgen.target.inputs import inspect_manifests
 from chartgen.transforms import PreservedBaselineObjects, Transforms
@@ -351,7 +352,9 @@ def _write_chart(
         )
     elif output.format == "text" and not output.quiet:
         print_target(chart.target, output)
-        output.write(_format_build_summary(outcome, output) + _describe_baseline(kept, baseline_path))
+        output.write(
+            _format_build_summary(outcome, output) + _describe_baseline(kept, baseline_path, decision.chart.values)
+        )
         print_next_step(outcome.decision.next_step, outcome.published.archive, output)
     return SUCCESS
 
@@ -373,10 +376,14 @@ def _format_build_summary(outcome: PublishOutcome, output: Output) -> str:
     return f"{name}\n{len(objects)} objects in {published.place}{listing}\n"
 
 
-def _describe_baseline(kept: PreservedBaselineObjects | None, file: str | None) -> str:
+def _describe_baseline(kept: PreservedBaselineObjects | None, file: str | None, values: Mapping[str, Any]) -> str:
     """Describe how many objects keep the baseline's formatting, or return "" if there is no baseline."""
     if kept is None:
         return "" if file is None else "\nno objects need the baseline's formatting\n"
     objects = "1 object keeps" if kept.total == 1 else f"{kept.total} objects keep"
     suffix = f" (baseline saved in {file})" if file is not None else ""
-    return f"\n{objects} the formatting of release {kept.release} in namespace {kept.namespace}{suffix}\n"
+    description = f"\n{objects} the formatting of release {kept.release} in namespace {kept.namespace}{suffix}\n"
+    names = [secret.name for secret in find_secrets(values) if secret.text in str(kept.objects)]
+    if file is not None and names:
+        description += f"warning: {file} contains the secret {names[0]} in plain text; do not commit the file\n"
+    return description

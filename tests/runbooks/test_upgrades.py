@@ -150,3 +150,10 @@ def test_token_and_gossip_key_are_not_arguments_of_kubectl_exec(tmp_path: Path) 
     arguments, stdin = subprocess.check_output(["sh", "-c", script], text=True).splitlines()
     assert "Zq7" not in arguments
     assert stdin == "input: CONSUL_HTTP_TOKEN=Zq7token consul keyring -install=Zq7key="
+
+
+def test_uninstall_needs_a_backup_if_it_deletes_the_volumes(tmp_path: Path) -> None:
+    policy = "server.persistentVolumeClaimRetentionPolicy.whenDeleted=Delete"
+    runbook = run_chartgen("runbook", "uninstall", "--set", policy, "--format", "markdown", cwd=tmp_path).stdout
+    assert 'test -s "$BACKUP" && helm uninstall' in runbook
+    assert "remains in the volumes" not in runbook
