@@ -30,6 +30,8 @@ REGISTRY = "3.1.2"
 CONSUL = "1.14.11"
 PROMETHEUS = "0.313.7"
 OPERATOR = "0.93.0"
+# Compiling takes longer than all the tests that use the programs, so skip inlining and debug information.
+_FAST_COMPILE = "all=-l -dwarf=false"
 
 Say = Callable[[str], None]
 
@@ -57,7 +59,7 @@ def kubernetes(version: str) -> Module:
     main = "k8s.io/kubernetes/cmd"
     at = "k8s.io/component-base/version"
     major, minor, _ = version.split(".")
-    programs = {name: f"{main}/{name}" for name in ("kube-apiserver", "kube-controller-manager")}
+    programs = {name: f"{main}/{name}" for name in ("kube-apiserver", "kube-controller-manager", "kube-scheduler")}
     if version == ETCD_OF:
         programs["etcd"] = "go.etcd.io/etcd/server/v3"
     # Helm checks the version that the server reports
@@ -145,7 +147,8 @@ def build(module: Module, say: Say = print) -> None:
             _write_module(module)
             new = made.with_suffix(".new")
             flags = " ".join(["-s -w", *(f"-X {at}={text}" for at, text in module.versions.items())])
-            _run_go(module.folder, "build", "-tags", module.tags, "-ldflags", flags, "-o", str(new), package)
+            options = ["-tags", module.tags, "-gcflags", _FAST_COMPILE, "-ldflags", flags]
+            _run_go(module.folder, "build", *options, "-o", str(new), package)
             new.rename(made)
 
 
@@ -189,7 +192,8 @@ def _write_module(module: Module) -> None:
 
 
 def _run_go(folder: Path, *command: str) -> str:
-    env = {**os.environ, "GOFLAGS": f"{os.environ.get('GOFLAGS', '')} -mod=mod".strip()}
+    # with fewer garbage collections, the compiler is faster and needs about 3 GB
+    env = {"GOGC": "400", **os.environ, "GOFLAGS": f"{os.environ.get('GOFLAGS', '')} -mod=mod".strip()}
     done = subprocess.run(["go", *command], cwd=folder, env=env, text=True, capture_output=True, check=False)
     if done.returncode:
         raise RuntimeError(f"go {' '.join(command)}: exit code {done.returncode}\n{done.stderr[-2000:]}")
