@@ -726,7 +726,7 @@ advice:
     consequence: restarts
     label: needs review
     about: other changes
-    reason: "chartgen cannot show that these changes are safe to apply unattended and to roll back: $parts"
+    reason: "These changes are not known to be safe to apply unattended and to roll back: $parts"
     steps: [Review each change (-v shows the fields) and supervise the upgrade.]
     source: &versions "chartgen: Publishing, “Versions”"
 
@@ -734,7 +734,7 @@ advice:
     consequence: loses-data
     label: may lose data
     about: server storage
-    reason: "chartgen cannot show that the servers will keep their data and identity after these changes: $parts"
+    reason: "The servers are not known to keep their data and identity after these changes: $parts"
     steps:
     - Keep these fields as they are, or save a snapshot and try the upgrade and its rollback on a test cluster first.
     source: *versions
