@@ -6,7 +6,7 @@ import re
 from collections.abc import Callable, Iterator, Mapping
 from functools import cache, cached_property, wraps
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from chartgen import bundle
 from chartgen.chart import install_time, metadata, release_name
@@ -19,6 +19,9 @@ from chartgen.render.document import Document, ExpressionEvaluator
 from chartgen.render.yaml_writer import format_block_yaml
 from chartgen.schema import bundled_paths, consul_versions, names
 from chartgen.target.inputs import inspect_values
+
+if TYPE_CHECKING:
+    from chartgen.chart.requirements import Requirements
 
 T = TypeVar("T")
 
@@ -160,6 +163,18 @@ class Chart(ChartFields):
         return iter(
             [(manifest.template, document.resolve_placeholders(manifest.data, evaluate)) for manifest in installed]
         )
+
+    @_run_with_chart_schema
+    def requirements(self, release: str = "consul", namespace: str = "consul") -> "Requirements":
+        """Return what a Helm release of the chart needs from its cluster. Raise `Rejected` as `objects` does."""
+        # imported lazily, because `check` reports no requirements
+        from chartgen.chart.requirements import derive_requirements
+
+        evaluate = self._make_evaluator(release, namespace, upgrade=False)
+        installed = self._iter_installed_documents(release, namespace, upgrade=False)
+        # the head of a CRD has all that is needed, and parsing the rest is slow
+        objects = [document.resolve_placeholders(manifest.head, evaluate) for manifest in installed]
+        return derive_requirements(objects, self.values, release, namespace)
 
     def _make_evaluator(self, release: str, namespace: str, upgrade: bool) -> ExpressionEvaluator:
         """Return a function that evaluates the chart's placeholders for a Helm release."""

@@ -2,13 +2,15 @@
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, TypeAlias
 
 from chartgen.kubernetes.pod_template import find_pod_template_path
 from chartgen.render.document import Document
 from chartgen.values import tree
 from chartgen.values.placeholders import PLACEHOLDER, make_placeholder
 
+# a ConfigMap with the cluster's CA, which Kubernetes creates in every namespace
+CLUSTER_CA = "kube-root-ca.crt"
 _POLICIES = {"podsecuritypolicies": "PodSecurityPolicy", "securitycontextconstraints": "SecurityContextConstraints"}
 # references in `env` and `envFrom`
 _REFERENCES = {
@@ -26,6 +28,10 @@ class ObjectReference(NamedTuple):
     name: Any
     # false for a port or variable in the same pod
     is_object: bool = True
+
+
+# an object, and the keys of its data that a pod selects
+KeyReference: TypeAlias = tuple[ObjectReference, list[str]]
 
 
 class PodSummary(NamedTuple):
@@ -144,16 +150,22 @@ def _find_pod_references(spec: Mapping[str, Any], containers: Sequence[Mapping[s
     """Yield the ServiceAccount, Secrets, ConfigMaps and PVCs that a PodSpec requires, and its undefined probe ports."""
     if account := spec.get("serviceAccountName"):
         yield ObjectReference("ServiceAccount", account)
-    yield from _find_volume_references(spec.get("volumes") or ())
+    yield from (reference for reference, _ in find_key_references(spec))
     for container in containers:
-        yield from _find_environment_references(container)
         port_names = {port.get("name") for port in container.get("ports") or ()}
         for port in _iter_probe_ports(container):
             if port not in port_names:
                 yield ObjectReference("container port", port, is_object=False)
 
 
-def _find_volume_references(volumes: Iterable[Mapping[str, Any]]) -> Iterator[ObjectReference]:
+def find_key_references(spec: Mapping[str, Any]) -> Iterator[KeyReference]:
+    """Yield each Secret, ConfigMap and PVC that a pod requires to start, with the keys that it selects."""
+    yield from _find_volume_references(spec.get("volumes") or ())
+    for container in (*(spec.get("initContainers") or ()), *(spec.get("containers") or ())):
+        yield from _find_environment_references(container)
+
+
+def _find_volume_references(volumes: Iterable[Mapping[str, Any]]) -> Iterator[KeyReference]:
     """Yield the objects that volumes require for the pod to start."""
     for volume in volumes:
         projected = volume.get("projected") or {}
@@ -161,20 +173,25 @@ def _find_volume_references(volumes: Iterable[Mapping[str, Any]]) -> Iterator[Ob
             config, secret = source.get("configMap"), source.get("secret")
             claim = source.get("persistentVolumeClaim")
             if config and not config.get("optional"):
-                yield ObjectReference("ConfigMap", config.get("name"))
+                yield ObjectReference("ConfigMap", config.get("name")), _list_item_keys(config)
             if secret and not secret.get("optional"):
-                yield ObjectReference("Secret", secret.get("secretName") or secret.get("name"))
+                yield ObjectReference("Secret", secret.get("secretName") or secret.get("name")), _list_item_keys(secret)
             if claim:
-                yield ObjectReference("PersistentVolumeClaim", claim.get("claimName"))
+                yield ObjectReference("PersistentVolumeClaim", claim.get("claimName")), []
 
 
-def _find_environment_references(container: Mapping[str, Any]) -> Iterator[ObjectReference]:
+def _list_item_keys(source: Mapping[str, Any]) -> list[str]:
+    return [str(item.get("key")) for item in source.get("items") or ()]
+
+
+def _find_environment_references(container: Mapping[str, Any]) -> Iterator[KeyReference]:
     """Yield the Secrets and ConfigMaps that a container's `env` and `envFrom` require."""
     variables = [variable.get("valueFrom") or {} for variable in container.get("env") or ()]
     for source in (*variables, *(container.get("envFrom") or ())):
-        for key, kind in _REFERENCES.items():
-            if key in source and not source[key].get("optional"):
-                yield ObjectReference(kind, source[key].get("name"))
+        for field, kind in _REFERENCES.items():
+            if field in source and not source[field].get("optional"):
+                key = source[field].get("key")
+                yield ObjectReference(kind, source[field].get("name")), [str(key)] if key else []
 
 
 def _iter_probe_ports(container: Mapping[str, Any]) -> Iterator[str]:

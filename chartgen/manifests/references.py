@@ -14,6 +14,7 @@ from chartgen.kubernetes.accessors import get_map
 from chartgen.kubernetes.merge_keys import is_built_in_api_version
 from chartgen.manifests import origin, reference_extraction
 from chartgen.manifests.reference_extraction import (
+    CLUSTER_CA,
     ObjectReference,
     PodSummary,
     format_selector,
@@ -26,8 +27,6 @@ from chartgen.values import MergedValues, tree
 from chartgen.values.placeholders import FULL_NAME, make_placeholder
 from chartgen.values.source import Source
 
-# a ConfigMap with the cluster's CA, which Kubernetes creates in every namespace
-_CLUSTER_CA = "kube-root-ca.crt"
 # the SecurityContextConstraints built into OpenShift (see "Managing security context constraints" in its documentation)
 _OPENSHIFT_SCCS = frozenset((
     "anyuid", "hostaccess", "hostmount-anyuid", "hostmount-anyuid-v2", "hostnetwork", "hostnetwork-v2",
@@ -104,7 +103,7 @@ class _ChartIndex(NamedTuple):
     def _is_external(self, reference: ObjectReference, document: Document) -> bool:
         """Return whether the referenced object may exist outside the chart: it is built in, or the user named it."""
         is_openshift_scc = reference.kind == "SecurityContextConstraints" and reference.name in _OPENSHIFT_SCCS
-        if is_openshift_scc or reference.name == _CLUSTER_CA or _is_external_name(document, str(reference.name)):
+        if is_openshift_scc or reference.name == CLUSTER_CA or _is_external_name(document, str(reference.name)):
             return True
         return any(self.find_value_paths(reference.name, document))
 

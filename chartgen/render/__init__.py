@@ -134,6 +134,13 @@ def render_components(
     return RenderResult(pods.apply_pod_options(documents, values.get(pods.KEY)), secrets, texts)
 
 
+def list_generated_secrets(values: Section, facts: Facts) -> list[str]:
+    """Return the name suffixes of the Secrets that the release's Jobs and controllers create at run time."""
+    variables = context.build_template_context(values, facts)
+    conditions = _evaluate_conditions(environment.get_shared_environment(), variables, values.reads)
+    return [suffix for suffixes in conditions.secrets.values() for suffix in suffixes]
+
+
 def _evaluate_conditions(
     templates: ValuesEnvironment, variables: Mapping[str, Any], reads: ReadTracker
 ) -> ComponentConditions:

@@ -1,0 +1,196 @@
+"""What a chart's pods require: nodes, resources, host ports and volumes."""
+
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Any, NamedTuple
+
+from chartgen.findings import KeyPath
+from chartgen.kubernetes.accessors import as_map, get_map, iter_list_items
+from chartgen.kubernetes.formats import parse_quantity
+from chartgen.kubernetes.pod_template import find_pod_template_path
+from chartgen.manifests.pod_security import PodSecurityLevel, find_pod_security_level
+from chartgen.values import tree
+
+_HOSTNAME_LABEL = "kubernetes.io/hostname"
+_REQUIRED_ANTI_AFFINITY = ("affinity", "podAntiAffinity", "requiredDuringSchedulingIgnoredDuringExecution")
+
+
+class Resources(NamedTuple):
+    """An amount of CPU in cores, and of memory in bytes."""
+
+    cpu: float
+    memory: float
+
+
+class HostPort(NamedTuple):
+    """A port that a pod occupies on its node."""
+
+    port: int
+    protocol: str
+
+
+class Workload(NamedTuple):
+    """An object that creates pods."""
+
+    kind: str
+    name: str
+    namespace: str
+    # the number of pods, or the minimum with an autoscaler; None for a DaemonSet, which has one per node
+    pods: int | None
+    # the Helm events at which the object is created, such as pre-install; () if it is not a hook
+    hooks: tuple[str, ...]
+    # the whole object, and the path of its pod template
+    data: Mapping[str, Any]
+    template_path: KeyPath
+
+    @property
+    def spec(self) -> Mapping[str, Any]:
+        """The PodSpec, with the scheduling constraints: nodeSelector, affinity, tolerations and topology spread."""
+        return as_map(tree.get_value(self.data, (*self.template_path, "spec")))
+
+    @property
+    def labels(self) -> Mapping[str, Any]:
+        """The labels of the pods."""
+        return as_map(tree.get_value(self.data, (*self.template_path, "metadata", "labels")))
+
+    @property
+    def containers(self) -> list[Mapping[str, Any]]:
+        """The init containers, followed by the regular containers."""
+        return [*(self.spec.get("initContainers") or ()), *self.spec["containers"]]
+
+    @property
+    def is_test(self) -> bool:
+        """Whether only `helm test` creates the pods."""
+        return any(event.startswith("test") for event in self.hooks)
+
+    @property
+    def is_long_running(self) -> bool:
+        return not self.hooks and self.kind not in ("Job", "CronJob")
+
+    @property
+    def host_ports(self) -> tuple[HostPort, ...]:
+        """The ports that each pod occupies on its node. On the host network, these are all container ports."""
+        field = "containerPort" if self.spec.get("hostNetwork") else "hostPort"
+        ports = (port for container in self.containers for _, port in iter_list_items(container, "ports"))
+        return tuple(
+            sorted({HostPort(port[field], port.get("protocol") or "TCP") for port in ports if port.get(field)})
+        )
+
+    @property
+    def has_hostname_anti_affinity(self) -> bool:
+        """Whether a required anti-affinity keeps the workload's own pods on different nodes."""
+        return any(
+            as_map(term).get("topologyKey") == _HOSTNAME_LABEL and _is_selected(self.labels, term.get("labelSelector"))
+            for _, term in iter_list_items(self.spec, *_REQUIRED_ANTI_AFFINITY)
+        )
+
+    @property
+    def nodes(self) -> int:
+        """The number of nodes that the pods need."""
+        pods = 1 if self.pods is None else self.pods
+        return pods if self.has_hostname_anti_affinity or self.host_ports else min(pods, 1)
+
+    @property
+    def pod_security(self) -> PodSecurityLevel:
+        """The strictest Pod Security level that admits the pods."""
+        return find_pod_security_level(self.spec)
+
+    @property
+    def requests(self) -> Resources:
+        """The requests of one pod, as the scheduler counts them."""
+        return Resources(self._count_request("cpu"), self._count_request("memory"))
+
+    def _count_request(self, resource: str) -> float:
+        """Return the greater of what the running containers and any step of the initialization request."""
+        sidecars = peak = 0.0
+        for container in self.spec.get("initContainers") or ():
+            peak = max(peak, sidecars + _get_request(container, resource))
+            if container.get("restartPolicy") == "Always":
+                sidecars += _get_request(container, resource)
+        return max(peak, sidecars + sum(_get_request(container, resource) for container in self.spec["containers"]))
+
+
+class Volume(NamedTuple):
+    """The PVCs of a StatefulSet's volume claim template, or a single PVC."""
+
+    # the kind and name of the object that declares the PVCs
+    kind: str
+    name: str
+    namespace: str
+    # the names of the PVCs
+    claims: tuple[str, ...]
+    # the PersistentVolumeClaimSpec
+    spec: Mapping[str, Any]
+
+    @property
+    def storage_class(self) -> str | None:
+        """The StorageClass: None for the cluster's default, or "" for PersistentVolumes without a class."""
+        return self.spec.get("storageClassName")
+
+    @property
+    def size(self) -> str:
+        """The size of each PVC, as a quantity."""
+        return str(tree.get_value(self.spec, ("resources", "requests", "storage")))
+
+
+def describe_workload(
+    data: Mapping[str, Any], namespace: str, autoscalers: Iterable[Mapping[str, Any]] = ()
+) -> Workload | None:
+    """Return the workload of an object, or None if it creates no pods. `namespace` is the release's namespace."""
+    path = find_pod_template_path(data)
+    if path is None:
+        return None
+    metadata = data["metadata"]
+    events = str(get_map(metadata, "annotations").get("helm.sh/hook") or "").split(",")
+    return Workload(
+        kind=data["kind"],
+        name=metadata["name"],
+        namespace=metadata.get("namespace") or namespace,
+        pods=_count_pods(data, autoscalers),
+        hooks=tuple(filter(None, map(str.strip, events))),
+        data=data,
+        template_path=path,
+    )
+
+
+def list_volumes(data: Mapping[str, Any], namespace: str) -> Iterator[Volume]:
+    """Yield the volumes that an object declares. `namespace` is the release's namespace."""
+    kind, name = data["kind"], data["metadata"]["name"]
+    namespace = data["metadata"].get("namespace") or namespace
+    if kind == "PersistentVolumeClaim":
+        yield Volume(kind, name, namespace, (name,), get_map(data, "spec"))
+    elif kind == "StatefulSet":
+        ordinals = range(_count_pods(data, ()) or 0)
+        for _, template in iter_list_items(data, "spec", "volumeClaimTemplates"):
+            claims = tuple(f"{get_map(template, 'metadata').get('name')}-{name}-{ordinal}" for ordinal in ordinals)
+            yield Volume(kind, name, namespace, claims, get_map(template, "spec"))
+
+
+def _count_pods(data: Mapping[str, Any], autoscalers: Iterable[Mapping[str, Any]]) -> int | None:
+    """Return how many pods an object runs at least, or None for a DaemonSet."""
+    if data["kind"] == "DaemonSet":
+        return None
+    count = get_map(data, "spec").get("parallelism" if data["kind"] == "Job" else "replicas")
+    for autoscaler in autoscalers:
+        target = get_map(autoscaler["spec"], "scaleTargetRef")
+        if (target.get("kind"), target.get("name")) == (data["kind"], data["metadata"]["name"]):
+            count = autoscaler["spec"].get("minReplicas")
+    return count if isinstance(count, int) else 1
+
+
+def _get_request(container: Mapping[str, Any], resource: str) -> float:
+    """Return a container's request for a resource, which defaults to its limit."""
+    resources = get_map(container, "resources")
+    quantity = get_map(resources, "requests").get(resource, get_map(resources, "limits").get(resource))
+    return parse_quantity(quantity) or 0.0
+
+
+def _is_selected(labels: Mapping[str, Any], selector: Any) -> bool:
+    """Return whether a LabelSelector matches the labels. A missing selector matches nothing."""
+    if not isinstance(selector, dict) or not get_map(selector, "matchLabels").items() <= labels.items():
+        return False
+    for _, expression in iter_list_items(selector, "matchExpressions"):
+        key, operator = expression.get("key"), expression.get("operator")
+        is_match = labels.get(key) in (expression.get("values") or ()) if operator in ("In", "NotIn") else key in labels
+        if is_match != (operator in ("In", "Exists")):
+            return False
+    return True
