@@ -31,8 +31,9 @@ _PLACEHOLDER_NOTES = {
     "same content.",
 }
 _ADOPTION_NOTE = (
-    'If the release still runs the official chart, first follow "Adopt a running release" in the documentation. '
-    "These steps install a compiled chart, and Helm will delete any CRD that it lacks, with all its custom resources."
+    "These steps install a compiled chart. They compare it with the running release first, and stop if the upgrade "
+    'would lose data. If the release still runs the official chart, first follow "Adopt a running release" in the '
+    "documentation."
 )
 _DIRECTORY = "_runbooks"
 _SUFFIX = ".md.j2"

@@ -243,9 +243,10 @@ advice:
     steps: []
     source: "Consul: Agent configuration reference, “bootstrap_expect”"
 
+  # chartgen cannot read Secrets, so it assumes that another Secret holds another key or CA
   gossip-key:
-    consequence: restarts
-    label: *operator
+    consequence: loses-data
+    label: may split the cluster
     about: gossip key
     reason: running agents will keep using the old key, so new agents with a different key will be unable to join
     steps:
@@ -261,8 +262,8 @@ advice:
     source: "Consul: Manage gossip encryption, “Rotate keys”"
 
   certificate-authority:
-    consequence: restarts
-    label: *operator
+    consequence: loses-data
+    label: may split the cluster
     about: certificate authority
     reason: agents that trust only the old CA will reject certificates from a different CA
     steps:

@@ -52,7 +52,7 @@ class WorkloadIndex:
         self._new_objects = changes[0].new_objects if changes else ()
 
     @cached_property
-    def restarted(self) -> set[str]:
+    def restarting_workloads(self) -> set[str]:
         """The titles of the workloads whose pod templates change."""
         return {change.title for change in self._changes if is_pod_template_changed(change)}
 
@@ -261,7 +261,7 @@ def predict_config_effect(change: Change, index: WorkloadIndex) -> Effect:
     source = "Kubernetes: ConfigMaps, “Mounted ConfigMaps are updated automatically”"
     if change.weight == "spelling":
         return Effect("reloads", "the data is the same; only the formatting differs", source=source)
-    readers, restarted = index.consumers.get(change.title, ()), index.restarted
+    readers, restarted = index.consumers.get(change.title, ()), index.restarting_workloads
     mounted = [reader.title for reader in readers if reader.sees_updates]
     at_start = [reader.title for reader in readers if not reader.sees_updates]
     restarting = [title for title in (*mounted, *at_start) if title in restarted]

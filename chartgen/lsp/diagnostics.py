@@ -32,6 +32,17 @@ def list_diagnostics(analysis: DocumentAnalysis) -> list[lsp.Diagnostic]:
     return [*diagnostics, *_iter_deprecation_hints(analysis)]
 
 
+def describe_crash(error: Exception) -> lsp.Diagnostic:
+    """Return a diagnostic on the first line that says that the document could not be checked."""
+    # the exception's text may quote a secret
+    message = (
+        f"this file was not checked because of a bug in chartgen ({type(error).__name__}). "
+        "The language server's log has the details"
+    )
+    first_line = lsp.Range(lsp.Position(0, 0), lsp.Position(1, 0))
+    return lsp.Diagnostic(first_line, message, severity=lsp.DiagnosticSeverity.Error, source=SOURCE)
+
+
 def _iter_deprecation_hints(analysis: DocumentAnalysis) -> Iterator[lsp.Diagnostic]:
     """Yield hints for deprecated keys that still work. Clients strike them through."""
     if analysis.source is None or analysis.checked is None:

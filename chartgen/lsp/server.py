@@ -69,7 +69,7 @@ class ValuesLanguageServer(LanguageServer):
             timer.cancel()
 
     def check_document(self, uri: str) -> None:
-        """Check a document and publish its diagnostics. If the check crashes, the previous diagnostics remain."""
+        """Check a document and publish its diagnostics. If the check crashes, publish that instead."""
         self._cancel_pending_check(uri)
         if uri not in self.documents:
             return
@@ -78,10 +78,10 @@ class ValuesLanguageServer(LanguageServer):
             self.documents[uri] = analysis = self.analyze_text(uri, document.source)
             with consul_versions.use_consul_version(analysis.consul):
                 published = diagnostics.list_diagnostics(analysis)
-        except Exception:
+        except Exception as error:
             # keep serving: the next change may resolve the error
             log.exception("failed to check %s", uri)
-            return
+            published = [diagnostics.describe_crash(error)]
         self.text_document_publish_diagnostics(lsp.PublishDiagnosticsParams(uri, published, document.version))
 
     def analyze_text(self, uri: str, source: str) -> DocumentAnalysis:

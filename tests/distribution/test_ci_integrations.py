@@ -168,7 +168,7 @@ def test_scripts_pass_shellcheck(name: str, tmp_path: Path) -> None:
     assert done.returncode == 0, done.stdout
 
 
-@pytest.mark.skipif(shutil.which("go") is None, reason="actionlint comes as a module of Go, which is not here")
+@pytest.mark.skipif(shutil.which("go") is None, reason="building actionlint needs Go, which is not installed")
 def test_workflows_pass_actionlint(tmp_path: Path) -> None:
     (tmp_path / "check.yml").write_text(WORKFLOW)
     (tmp_path / "push.yml").write_text(PUSH)

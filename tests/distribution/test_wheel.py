@@ -105,7 +105,7 @@ def find_python(version: str) -> Path | None:
 def test_each_python_builds_the_same_chart(version: str, wheel: Path, tmp_path: Path) -> None:
     python = find_python(version)
     if python is None:
-        pytest.skip(f"Python {version} is not here")
+        pytest.skip(f"Python {version} is not installed")
     run(SCRIPTS / "uv", "venv", "--quiet", "--python", python, "venv", folder=tmp_path)
     run(
         SCRIPTS / "uv",

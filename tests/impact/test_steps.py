@@ -167,6 +167,9 @@ class Operator:
         assert result.exit_code == 0, result.output
         size = step.text.partition("SIZE=")[2].partition(" ")[0]
         builds = [line for line in result.stdout.splitlines() if line.startswith("chartgen build ")]
+        if size:
+            # the first build has the current size, and is only compared with the release
+            del builds[0]
         assert builds
         # a build is repeated if an earlier step only verifies it
         for build in dict.fromkeys(builds):

@@ -2,8 +2,10 @@
 
 import pytest
 from lsprotocol import types as lsp
+from pygls.workspace import Workspace
 
 from chartgen import schema
+from chartgen.lsp.server import ValuesLanguageServer
 from tests.lsp.client import Client, get_end_position
 from tests.support.lsp import list_check_findings, summarize_diagnostics
 
@@ -14,6 +16,19 @@ def test_diagnostics_match_check(client: Client) -> None:
     shown = client.open(WRONG)
     assert summarize_diagnostics(shown) == list_check_findings(WRONG)
     assert {one.code for one in shown} == {"server-replicas-even", "unknown-key", "tls-settings-unused"}
+
+
+def test_crash_replaces_the_previous_diagnostics(monkeypatch: pytest.MonkeyPatch) -> None:
+    server, uri, published = ValuesLanguageServer(), "file:///values.yaml", []
+    server.protocol._workspace = Workspace(None)
+    server.workspace.put_text_document(lsp.TextDocumentItem(uri, "yaml", 1, WRONG))
+    server.documents[uri] = None
+    monkeypatch.setattr(server, "analyze_text", lambda *_: {}["secret"])
+    monkeypatch.setattr(server, "text_document_publish_diagnostics", published.append)
+    server.check_document(uri)
+    (crash,) = published[0].diagnostics
+    assert "was not checked" in crash.message
+    assert "secret" not in crash.message
 
 
 def test_diagnostic_has_a_range_and_a_documentation_link(client: Client) -> None:

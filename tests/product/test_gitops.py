@@ -62,7 +62,7 @@ def test_manifest_conforms_to_its_crd(kind: str) -> None:
     root = modules()
     path = root / module / file if root else None
     if path is None or not path.is_file():
-        pytest.skip(f"the module {module} is not here: `go mod download {module}` fetches it")
+        pytest.skip(f"the module {module} is missing: `go mod download {module}` fetches it")
     definition = yaml.safe_load(path.read_text(encoding="utf-8"))
     given = BY_KIND[kind]
     group, _, version = given["apiVersion"].partition("/")

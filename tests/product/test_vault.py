@@ -17,7 +17,10 @@ from tests.journeys.pages import Reader, blocks
 from tests.support.paths import ROOT
 
 VAULT = shutil.which("vault")
-pytestmark = [pytest.mark.slow, pytest.mark.skipif(VAULT is None, reason="`vault` is not here; conda-forge has it")]
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.skipif(VAULT is None, reason="`vault` is not installed; conda-forge has it"),
+]
 PREFIX = "vault.hashicorp.com/"
 
 

@@ -2,6 +2,7 @@
 
 import re
 import subprocess
+import sys
 from pathlib import Path
 
 import pytest
@@ -53,7 +54,7 @@ def run_step(directory: Path, step: str, failing: str = "") -> list[str]:
 @pytest.mark.parametrize("name", UPGRADING)
 def test_step_stops_at_a_failed_build_or_upgrade(name: str, tmp_path: Path) -> None:
     for step in list_upgrade_steps(tmp_path, name):
-        for failing, last in (("chartgen *", "chartgen build"), ("helm *", "--dry-run")):
+        for failing, last in (("chartgen *", "chartgen build"), ("helm upgrade *", "--dry-run")):
             calls = run_step(tmp_path, step, failing)
             assert last in calls[-1]
             assert not any(call.startswith(("kubectl delete", "kubectl patch")) for call in calls)
@@ -62,11 +63,33 @@ def test_step_stops_at_a_failed_build_or_upgrade(name: str, tmp_path: Path) -> N
 
 
 @pytest.mark.parametrize("name", UPGRADING)
+def test_first_upgrade_stops_if_the_comparison_with_the_release_fails(name: str, tmp_path: Path) -> None:
+    calls = run_step(tmp_path, list_upgrade_steps(tmp_path, name)[0], "chartgen diff *")
+    assert any(call.startswith("chartgen diff") for call in calls)
+    assert not any(call.startswith(("helm upgrade", "kubectl delete", "kubectl patch")) for call in calls)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("running", "is_upgraded"), [("server.replicas=1", True), ("server.replicas=3", False)])
+def test_values_that_would_harm_the_release_are_not_installed(running: str, is_upgraded: bool, tmp_path: Path) -> None:
+    target = ("--release", "main", "--namespace", "mesh", "--consul", "2.1")
+    (step,) = list_upgrade_steps(tmp_path, "rotate-server-certificate", *target)
+    manifest = run_chartgen("render", *TLS, "--set", running, *target, cwd=tmp_path).stdout
+    (tmp_path / "manifest.yaml").write_text(manifest)
+    programs = f"""
+        chartgen() {{ {sys.executable} -m chartgen "$@"; }}
+        helm() {{ if [ "$1" = get ]; then cat manifest.yaml; else log helm "$@"; fi; }}
+    """
+    calls = run_step(tmp_path, programs + step)
+    assert any(call.startswith("helm upgrade") for call in calls) == is_upgraded
+
+
+@pytest.mark.parametrize("name", UPGRADING)
 def test_each_run_installs_its_own_chart_and_resets_values(name: str, tmp_path: Path) -> None:
     directories = []
     for step in list_upgrade_steps(tmp_path, name) * 2:
         calls = "\n".join(run_step(tmp_path, step))
-        (directory,) = re.findall(r"--output-dir (\S+)", calls)
+        directory = re.findall(r"--output-dir (\S+)", calls)[-1]
         upgrades = re.findall(r"^helm upgrade RELEASE (\S+) --namespace NAMESPACE (\S+)", calls, re.M)
         assert {*upgrades} == {(f"{directory}/consul-0.1.0.tgz", "--reset-values")}
         directories.append(directory)
