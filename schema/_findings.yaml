@@ -337,6 +337,18 @@ version-published:
   text: >-
     chartgen never overwrites a published version with different content, because that version may already be installed.
 
+# ---------------------------------------------------------------- preflight: cluster, release and installer
+cluster-version-unsupported:
+  weight: harmful
+  about: cluster
+  text: >-
+    The cluster's Kubernetes version is outside the range that the chart or its Consul version supports. Helm rejects a
+    version outside the chart's `kubeVersion`. A version that Consul is not tested with is a warning.
+
+# ---------------------------------------------------------------- preflight: Secrets, certificates and storage
+
+# ---------------------------------------------------------------- preflight: nodes, ports and admission
+
 # ---------------------------------------------------------------- image names
 bad-digests:
   weight: refused

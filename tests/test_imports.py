@@ -30,6 +30,7 @@ STAGES = (
     ("api", "diff"),
     ("publishing",),
     ("project",),
+    ("preflight",),
     ("rewrite", "explain", "runbooks"),
     ("lsp", "adoption"),
     ("cli",),

@@ -158,7 +158,7 @@ class Chart(ChartFields):
         Raise `Rejected` if the values contain a template that only Helm can evaluate.
         """
         evaluate = self._make_evaluator(release, namespace, upgrade)
-        installed = self._iter_installed_documents(release, namespace, upgrade)
+        installed = self.list_installed_documents(release, namespace, upgrade)
         # evaluate eagerly, because the schema is active only until this method returns
         return iter(
             [(manifest.template, document.resolve_placeholders(manifest.data, evaluate)) for manifest in installed]
@@ -183,13 +183,13 @@ class Chart(ChartFields):
             self.values, release, namespace, upgrade=upgrade, chart=self.name, version=self.version, helpers=helpers
         )
 
-    def _iter_installed_documents(self, release: str, namespace: str, upgrade: bool) -> Iterator[Document]:
-        """Return an iterator over the release's documents, omitting upgrade-only documents for an install."""
-        return (
+    def list_installed_documents(self, release: str, namespace: str, upgrade: bool) -> list[Document]:
+        """Return the release's documents, omitting upgrade-only documents for an install."""
+        return [
             manifest.resolve_for_release(release, namespace)
             for manifest in self.documents
             if upgrade or manifest.only_if != ".Release.IsUpgrade"
-        )
+        ]
 
     def manifests(
         self,
@@ -224,7 +224,7 @@ class Chart(ChartFields):
                 manifest.template,
                 document.format_as_manifest(manifest, evaluate),
             )
-            for manifest in self._iter_installed_documents(release, namespace, upgrade)
+            for manifest in self.list_installed_documents(release, namespace, upgrade)
         ]
         return [(file, text) for order, file, text in sorted(entries) if every_hook or order[0] != document.ELSE]
 

@@ -85,7 +85,8 @@ class Selector:
         """Yield warnings about invalid and unused ignore comments.
 
         No comment is reported as unused if rules were skipped, because it may be meant for a skipped rule. The same
-        holds for comments about objects unless all objects were validated (`has_chart`).
+        holds for comments about objects unless all objects were validated (`has_chart`), and for comments about a
+        cluster, because the same values may be installed on several clusters.
         """
         unused = self._report_unused_comments(has_chart) if "rules-wait" not in self.seen else ()
         yield from limit_findings(chain(self.invalid_comments, unused))
@@ -94,8 +95,8 @@ class Selector:
         """Yield a warning for each code in an ignore comment that suppressed no finding."""
         for index, ignore in enumerate(self.ignores):
             for code in ignore.codes:
-                about_objects = code in KINDS and KINDS[code].about == "object"
-                if (index, code) in self.used or (about_objects and not has_chart):
+                about = KINDS[code].about if code in KINDS else None
+                if (index, code) in self.used or about == "cluster" or (about == "object" and not has_chart):
                     continue
                 is_seen_elsewhere = any(fnmatchcase(seen_code, code) for seen_code in self.seen)
                 yield Finding(

@@ -21,9 +21,11 @@ Weight = Literal["refused", "harmful", "unwise", "note"]
 # no effect: a line that changes nothing.
 # object: a rendered object.
 # chart: a combination of values, or a built chart.
+# cluster: a conflict between a chart and a cluster, which only `preflight` reports.
 About = Literal[
-    "setup", "whole text", "text", "other file", "key", "entry", "type", "value", "no effect", "object", "chart"
-]
+    "setup", "whole text", "text", "other file", "key", "entry", "type", "value", "no effect", "object", "chart",
+    "cluster",
+]  # fmt: skip
 
 
 _STRICT_SEVERITIES: dict[str, Severity] = {"refused": "error", "harmful": "error", "unwise": "warning", "note": "note"}

@@ -1,0 +1,27 @@
+"""The checks of `chartgen preflight`, one module per topic.
+
+A check is a generator of findings, decorated with `checklist.check`. Its finding codes are in `schema/_findings.yaml`,
+with `about: cluster`.
+"""
+
+from importlib import import_module
+
+from chartgen.preflight.checklist import Check
+
+# the module and heading of each topic, in the order of the checklist; consecutive modules can share a heading
+TOPICS = {
+    "cluster": "Cluster",
+    # what must exist beforehand
+    # where the pods will run
+    # what the upgrade will do
+}
+
+
+def list_checks(*modules: str) -> list[Check]:
+    """Return the checks of the given modules, or of all modules, in the order of their definition."""
+    return [
+        item
+        for module in modules or TOPICS
+        for item in vars(import_module(f"{__name__}.{module}")).values()
+        if isinstance(item, Check)
+    ]

@@ -1,0 +1,132 @@
+"""What Helm will apply to the cluster, and which value each field comes from."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from functools import cached_property
+from typing import Any, NamedTuple
+
+from chartgen import values
+from chartgen.chart import Chart
+from chartgen.findings import Finding, KeyPath, Span
+from chartgen.impact.object_diff import get_identity
+from chartgen.manifests import origin
+from chartgen.preflight.snapshot import KubernetesObject, NotReadError, Query, Unreadable, get_kind
+from chartgen.render.document import ELSE, Document, get_install_order
+from chartgen.schema import names
+from chartgen.values import MergedValues, tree
+
+
+class HelmRelease(NamedTuple):
+    """A Helm release that exists in the cluster."""
+
+    # the number and status of the last revision, such as `deployed`, `failed` or `pending-upgrade`
+    revision: int = 1
+    status: str = "deployed"
+    # the remaining fields describe the deployed revision, or the last revision if none is deployed
+    chart_yaml: Mapping[str, Any] = {}
+    # the objects, without hooks
+    objects: tuple[KubernetesObject, ...] = ()
+    # the values that the user passed to Helm
+    values: Mapping[str, Any] = {}
+    # the values.yaml of the chart
+    chart_values: Mapping[str, Any] = {}
+
+
+class Location(NamedTuple):
+    """The value that causes a finding, and where the user set it."""
+
+    path: KeyPath = ()
+    spans: tuple[Span, ...] = ()
+
+    def report(self, code: str, message: str, *, is_certain: bool = True, **details: Any) -> Finding:
+        """Return a finding at this location. `details` are fields of `Finding`, such as `hint`.
+
+        Unless `is_certain`, the finding is only a warning: an autoscaler or operator may still supply what is missing.
+        """
+        if not is_certain:
+            details["weight"] = "unwise"
+        return Finding(code, message, path=self.path, spans=self.spans, **details)
+
+
+@dataclass(frozen=True)
+class Installation:
+    """An install or upgrade that has not happened yet."""
+
+    release: str
+    namespace: str
+    chart: Chart
+    # the user's values, with embedded YAML strings parsed
+    merged: MergedValues
+    # the objects that Helm will create or update, with hooks but without tests and uninstall hooks
+    objects: tuple[KubernetesObject, ...]
+    # the source of each object, in the same order
+    documents: tuple[Document, ...]
+    # checks use `existing` instead
+    stored_release: HelmRelease | Unreadable | None = None
+
+    @property
+    def existing(self) -> HelmRelease | None:
+        """The release that will be upgraded, or None for an install. Raises `NotReadError` if that is unknown."""
+        if isinstance(self.stored_release, Unreadable):
+            raise NotReadError(f"Helm release {self.release}", self.stored_release.reason)
+        return self.stored_release
+
+    @property
+    def values(self) -> Mapping[str, Any]:
+        """The effective values, including defaults and install-time values."""
+        return self.chart.values
+
+    @property
+    def fullname(self) -> str:
+        """The name prefix of the chart's objects."""
+        return names.get_fullname(self.values, self.release)
+
+    @cached_property
+    def namespaces(self) -> tuple[str, ...]:
+        """The release's namespace, followed by the other namespaces that objects are created in."""
+        return tuple(filter(None, dict.fromkeys((self.namespace, *map(self.get_namespace, self.objects)))))
+
+    def get_value(self, key: str) -> Any:
+        """Return the effective value of a dotted key, or None."""
+        return tree.get_value(self.values, key.split("."))
+
+    def list_objects(self, *kinds: str) -> list[KubernetesObject]:
+        """Return the objects of the given kinds."""
+        return [data for data in self.objects if data["kind"] in kinds]
+
+    def get_namespace(self, data: KubernetesObject) -> str:
+        """Return the namespace of an object, or "" if it is cluster-scoped."""
+        return get_identity(data, self.namespace)[2]
+
+    def make_query(self, data: KubernetesObject) -> Query:
+        """Return the query for the live object with the same kind, namespace and name."""
+        return Query(get_kind(data), self.get_namespace(data), data["metadata"]["name"])
+
+    def locate_value(self, *keys: str | KeyPath) -> Location:
+        """Locate the first of these keys that the user set, or else the nearest parent of the first key."""
+        paths = [tuple(key.split(".")) if isinstance(key, str) else key for key in keys]
+        path = next((path for path in paths if tree.has_path(self.merged.user, path)), paths[0])
+        return Location(path, values.find_value_spans(path, self.merged.sources))
+
+    def locate_field(self, data: KubernetesObject, path: KeyPath) -> Location:
+        """Locate the value, patch or extra manifest that produced a field of one of `objects`.
+
+        The location is empty if the field comes from a default.
+        """
+        document = next(document for document, other in zip(self.documents, self.objects, strict=True) if other is data)
+        return Location(*origin.find_field_origin(document, path, tree.get_value(data, path), self.merged))
+
+
+def plan_installation(
+    chart: Chart, merged: MergedValues, release: str, namespace: str, stored: HelmRelease | Unreadable | None = None
+) -> Installation:
+    """Render a chart for a release. Raise `Rejected` if only Helm can evaluate a template in its values."""
+    upgrade = isinstance(stored, HelmRelease)
+    documents = chart.list_installed_documents(release, namespace, upgrade)
+    objects = (data for _, data in chart.objects(release, namespace, upgrade=upgrade))
+    applied = {
+        document: data
+        for document, data in zip(documents, objects, strict=True)
+        if get_install_order(data, upgrade=upgrade)[0] != ELSE
+    }
+    return Installation(release, namespace, chart, merged, tuple(applied.values()), tuple(applied), stored)

@@ -1,0 +1,50 @@
+"""Drop the fields that no check reads, so that the snapshot of a large cluster fits in memory."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from chartgen.preflight.snapshot import KubernetesObject
+
+
+def _keep(*names: str, **nested: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Describe the fields to keep: `names` entirely, and `nested` in part. A list is trimmed item by item."""
+    return {**dict.fromkeys(names), **nested}
+
+
+_METADATA = _keep("name", "namespace", "labels", "deletionTimestamp", ownerReferences=_keep("kind", "name"))
+_CONTAINER = _keep("name", "image", "ports", "resources", "restartPolicy")
+_CONDITION = _keep("type", "status")
+# the kinds that are not listed here are kept whole
+_KEPT_FIELDS: Mapping[str, Mapping[str, Any]] = {
+    "Pod": _keep(
+        metadata=_METADATA,
+        spec=_keep(
+            *("nodeName", "hostNetwork", "overhead", "resources", "priority"),
+            affinity=_keep("podAntiAffinity"),
+            containers=_CONTAINER,
+            initContainers=_CONTAINER,
+        ),
+        status=_keep("phase", conditions=_CONDITION),
+    ),
+    "Node": _keep(
+        "metadata", "spec", status=_keep("allocatable", "capacity", "nodeInfo", "addresses", conditions=_CONDITION)
+    ),
+    "CustomResourceDefinition": _keep(
+        "metadata", "status", spec=_keep("group", "names", "scope", versions=_keep("name", "served", "storage"))
+    ),
+}
+
+
+def trim_object(data: KubernetesObject, kind: str) -> KubernetesObject:
+    """Return an object without its managed fields, and without the fields of large kinds that no check reads."""
+    trimmed = dict(_select_fields(data, _KEPT_FIELDS.get(kind)))
+    trimmed["metadata"] = {key: value for key, value in trimmed["metadata"].items() if key != "managedFields"}
+    return {"kind": kind.partition(".")[0], **trimmed}
+
+
+def _select_fields(node: Any, fields: Mapping[str, Any] | None) -> Any:
+    if fields is None:
+        return node
+    if isinstance(node, list):
+        return [_select_fields(item, fields) for item in node]
+    return {name: _select_fields(node[name], nested) for name, nested in fields.items() if node.get(name) is not None}

@@ -1,0 +1,96 @@
+"""Run preflight checks on a hand-written cluster.
+
+outcome = run_check(check_nodes, "server: {replicas: 3}", [make_object("Node", "a")])
+assert [finding.code for finding in outcome.findings] == [...]
+"""
+
+from collections.abc import Collection, Iterable
+from functools import cache
+from typing import Any
+
+from chartgen.compiler import pipeline
+from chartgen.compiler.checks import CheckResult
+from chartgen.compiler.options import Options
+from chartgen.preflight import checklist, queries
+from chartgen.preflight.checklist import Check, CheckOutcome
+from chartgen.preflight.installation import HelmRelease, Installation, plan_installation
+from chartgen.preflight.snapshot import Permission, Query, Snapshot, Unreadable, get_kind, is_selected
+from chartgen.preflight.trimming import trim_object
+from chartgen.values import source
+from chartgen.values.inputs import LoadedValues
+
+
+def make_object(
+    kind: str, name: str, namespace: str = "", *, api_version: str = "v1", metadata: Any = None, **fields: Any
+) -> dict[str, Any]:
+    """Return a live object. `api_version` matters only for custom kinds."""
+    identity = {"name": name, **({"namespace": namespace} if namespace else {})}
+    return {"apiVersion": api_version, "kind": kind, "metadata": {**identity, **(metadata or {})}, **fields}
+
+
+@cache
+def _compile_values(values: str, consul: str | None) -> CheckResult:
+    return pipeline.run_pipeline(LoadedValues((source.read_text(values, "values.yaml"),)), Options(consul=consul))
+
+
+def make_installation(
+    values: str = "{}",
+    *,
+    release: str = "consul",
+    namespace: str = "consul",
+    consul: str | None = None,
+    existing: HelmRelease | Unreadable | None = None,
+) -> Installation:
+    """Compile the text of a values.yaml, and plan its installation."""
+    checked = _compile_values(values, consul)
+    assert checked.chart is not None, checked.findings
+    return plan_installation(checked.chart, checked.expanded, release, namespace, existing)
+
+
+def make_release(values: str = "{}", *, consul: str | None = None, **fields: Any) -> HelmRelease:
+    """Return the release `consul` in the namespace `consul`, as installed from the text of a values.yaml."""
+    installed = make_installation(values, consul=consul)
+    objects = [data for data in installed.objects if "helm.sh/hook" not in data["metadata"].get("annotations", {})]
+    chart = installed.chart
+    return HelmRelease(chart_yaml=chart.chart_yaml, objects=tuple(objects), chart_values=chart.values, **fields)
+
+
+def make_snapshot(
+    checks: Iterable[Check],
+    installation: Installation,
+    objects: Iterable[Any] = (),
+    *,
+    version: str = "v1.35.0",
+    api_versions: Collection[str] = (),
+    forbidden: Collection[str | Permission] = (),
+) -> Snapshot:
+    """Return what the reader would return for a cluster with these objects: only what the checks request, trimmed.
+
+    The cluster serves all built-in kinds of the chart, the kinds of `objects`, and `api_versions`. `forbidden` has the
+    kinds that cannot be read and the permissions that the user lacks.
+    """
+    objects = [*objects]
+    served = [*objects, *(data for data in installation.objects if "." not in get_kind(data))]
+    results: dict[Query, Any] = {}
+    permissions = {}
+    for request in queries.list_requests(checks, installation):
+        if isinstance(request, Permission):
+            permissions[request] = request not in forbidden
+        elif request.kind in forbidden:
+            results[request] = Unreadable("forbidden")
+        else:
+            found = (data for data in objects if get_kind(data) == request.kind and is_selected(data, request))
+            results[request] = tuple(trim_object(data, request.kind) for data in found)
+    versions = frozenset((*api_versions, *(data["apiVersion"] for data in served)))
+    return Snapshot("test", "https://test", version, versions, frozenset(map(get_kind, served)), results, permissions)
+
+
+def run_check(
+    check: Check, values: str | Installation = "{}", objects: Iterable[Any] = (), **cluster: Any
+) -> CheckOutcome | None:
+    """Run one check; return None if it does not apply. `cluster` has the keyword arguments of `make_snapshot`."""
+    installation = make_installation(values) if isinstance(values, str) else values
+    with installation.chart.target.use_consul():
+        outcomes = checklist.run_checks([check], installation, make_snapshot([check], installation, objects, **cluster))
+    assert not any("no check requested it" in outcome.obstacle for outcome in outcomes), outcomes
+    return next(iter(outcomes), None)
