@@ -21,6 +21,7 @@ STAGES = (
     ("target",),
     ("rules",),
     ("render", "impact"),
+    ("mesh",),
     ("report",),
     ("diagram",),
     ("transforms",),

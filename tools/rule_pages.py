@@ -13,6 +13,7 @@ from chartgen.report import text as text_report
 from chartgen.schema import bundled_paths
 from chartgen.values import source
 from chartgen.values.inputs import LoadedValues
+from tools import mesh_pages
 
 CASES = bundled_paths.ROOT / "tests" / "cases" / "rejected"
 
@@ -92,7 +93,8 @@ def generate_files() -> dict[str, str]:
     """Return the content of each generated file, by its path relative to the project root."""
     pages = {f"docs/reference/rules/{code}.md": render_rule_page(code) for code in rules.index_rules()}
     return {
-        "docs/reference/rules/README.md": render_rule_index(),
+        "docs/reference/rules/README.md": render_rule_index() + mesh_pages.render_check_index(),
         "schema/rule_reads.json": json.dumps(collect_rule_reads(), indent=1) + "\n",
         **pages,
+        **mesh_pages.generate_files(),
     }

@@ -68,7 +68,7 @@ def _make_diagnostic(analysis: DocumentAnalysis, finding: Finding, local_span: S
     """Convert a finding to an LSP diagnostic at `local_span`, or at the start of the document."""
     # rule pages ship with chartgen
     page = bundled_paths.RULE_PAGES / f"{finding.code}.md"
-    has_page = finding.code in rules.index_rules() and page.is_file()
+    has_page = rules.has_rule_page(finding.code) and page.is_file()
     related = [
         lsp.DiagnosticRelatedInformation(location, label)
         for span, label in _list_related_spans(finding, local_span)

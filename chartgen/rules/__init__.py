@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from functools import cache, partial
 from typing import NamedTuple
 
-from chartgen import values
+from chartgen import bundle, values
 from chartgen.findings import Finding, KeyPath, limit_findings
 from chartgen.findings.kinds import KINDS, FindingKind, Weight
 from chartgen.rules import (
@@ -51,7 +51,7 @@ _RULE_MODULES = (
 
 @cache
 def index_finding_kinds() -> Mapping[str, FindingKind]:
-    """Return the kinds in `KINDS` and one kind per rule, keyed and sorted by finding code."""
+    """Return the kinds in `KINDS` and one kind per rule and manifest check, keyed and sorted by finding code."""
     no_effect_rules = get_module_rules(unused)
     rule_kinds = [
         FindingKind(
@@ -59,12 +59,23 @@ def index_finding_kinds() -> Mapping[str, FindingKind]:
         )
         for code, (weight, rule) in index_rules().items()
     ]
-    return {kind.code: kind for kind in sorted((*KINDS.values(), *rule_kinds))}
+    return {kind.code: kind for kind in sorted((*KINDS.values(), *rule_kinds, *index_manifest_checks().values()))}
+
+
+@cache
+def index_manifest_checks() -> Mapping[str, FindingKind]:
+    """Return the kinds of the checks in `chartgen.mesh`, from a generated table that spares importing them."""
+    return {code: FindingKind(code, about="object", **row) for code, row in bundle.load_table("mesh_checks").items()}
+
+
+def has_rule_page(code: str) -> bool:
+    """Return whether a finding code has a page in the documentation."""
+    return code in index_rules() or code in index_manifest_checks()
 
 
 def load_finding_page(code: str) -> str:
     """Return the Markdown documentation of a finding code. The page of a rule includes an example."""
-    if code in index_rules():
+    if has_rule_page(code):
         return (bundled_paths.RULE_PAGES / f"{code}.md").read_text(encoding="utf-8")
     return f"# {code}\n\n{index_finding_kinds()[code].text}\n"
 

@@ -1,0 +1,32 @@
+"""Check manifests against values without the command line."""
+
+from collections.abc import Mapping
+from textwrap import dedent
+from typing import Any
+
+from chartgen.compiler.options import Options
+from chartgen.findings import Finding
+from chartgen.mesh.context import Installation
+from chartgen.mesh.runner import check_text
+from chartgen.values.source import read_mapping
+
+DEFAULT_VALUES: Mapping[str, Any] = {}
+
+
+def make_installation(values: Mapping[str, Any] | None = DEFAULT_VALUES, consul: str | None = "2.0") -> Installation:
+    """Return an installation with these values and this Consul version. None means unknown."""
+    sources = [read_mapping(values or {})]
+    target = Options(consul=consul).resolve_target(sources)
+    return Installation(target=target) if values is None else Installation.from_sources(sources, target)
+
+
+def check_manifests(
+    text: str, values: Mapping[str, Any] | None = DEFAULT_VALUES, consul: str | None = "2.0"
+) -> list[Finding]:
+    """Return the findings of manifests, which may be indented."""
+    return check_text(dedent(text), make_installation(values, consul))
+
+
+def list_codes(text: str, values: Mapping[str, Any] | None = DEFAULT_VALUES, consul: str | None = "2.0") -> list[str]:
+    """Return each finding as its severity and code, such as `error annotation-unknown`."""
+    return [f"{finding.severity} {finding.code}" for finding in check_manifests(text, values, consul)]
