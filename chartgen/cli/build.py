@@ -343,6 +343,8 @@ def _write_chart(
         outcome = publish_chart(
             chart, requested.output, requested.version, bump, folder=requested.folder, decision=decision, pulled=pulled
         )
+    if baseline_path is not None and kept is not None:
+        _warn_about_baseline_secrets(kept, baseline_path, decision.chart.values)
     if output.format == "json":
         from chartgen.cli import charts
 
@@ -352,9 +354,7 @@ def _write_chart(
         )
     elif output.format == "text" and not output.quiet:
         print_target(chart.target, output)
-        output.write(
-            _format_build_summary(outcome, output) + _describe_baseline(kept, baseline_path, decision.chart.values)
-        )
+        output.write(_format_build_summary(outcome, output) + _describe_baseline(kept, baseline_path))
         print_next_step(outcome.decision.next_step, outcome.published.archive, output)
     return SUCCESS
 
@@ -376,14 +376,17 @@ def _format_build_summary(outcome: PublishOutcome, output: Output) -> str:
     return f"{name}\n{len(objects)} objects in {published.place}{listing}\n"
 
 
-def _describe_baseline(kept: PreservedBaselineObjects | None, file: str | None, values: Mapping[str, Any]) -> str:
+def _describe_baseline(kept: PreservedBaselineObjects | None, file: str | None) -> str:
     """Describe how many objects keep the baseline's formatting, or return "" if there is no baseline."""
     if kept is None:
         return "" if file is None else "\nno objects need the baseline's formatting\n"
     objects = "1 object keeps" if kept.total == 1 else f"{kept.total} objects keep"
     suffix = f" (baseline saved in {file})" if file is not None else ""
-    description = f"\n{objects} the formatting of release {kept.release} in namespace {kept.namespace}{suffix}\n"
-    names = [secret.name for secret in find_secrets(values) if secret.text in str(kept.objects)]
-    if file is not None and names:
-        description += f"warning: {file} contains the secret {names[0]} in plain text; do not commit the file\n"
-    return description
+    return f"\n{objects} the formatting of release {kept.release} in namespace {kept.namespace}{suffix}\n"
+
+
+def _warn_about_baseline_secrets(kept: PreservedBaselineObjects, file: str, values: Mapping[str, Any]) -> None:
+    """Warn about each secret of the values that the baseline file holds, even with --quiet."""
+    stored = str(kept.objects)
+    for name in dict.fromkeys(secret.name for secret in find_secrets(values) if secret.text in stored):
+        click.echo(f"warning: {file} contains the secret {name} in plain text; do not commit the file", err=True)

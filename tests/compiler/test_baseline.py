@@ -208,6 +208,18 @@ def test_secrets_are_not_stored(folder: Path) -> None:
     assert not any(b"hush" in data for data in reader.read_chart_files(archive).values())
 
 
+def test_plain_secret_in_the_baseline_file_is_reported(tmp_path: Path) -> None:
+    token = "9f1c2d3e-aaaa-bbbb-cccc-1234567890ab"
+    values = tmp_path / "values.yaml"
+    values.write_text(f"server:\n  extraEnvironmentVars:\n    CONSUL_HTTP_TOKEN: {token}\n")
+    running = [reformat_object(data) for _, data in chartgen.compile(values).objects(RELEASE, NAMESPACE)]
+    format_manifest([data for data in running if not is_hook(data)], tmp_path / "running.yaml")
+    done = run_chartgen("build", "-f", "values.yaml", "--baseline", "running.yaml", "--quiet", cwd=tmp_path)
+    assert token in (tmp_path / "values.adopted.yaml").read_text()
+    assert "values.adopted.yaml contains the secret" in done.stderr
+    assert token not in done.stderr
+
+
 def test_rejected_build_stores_no_baseline(folder: Path) -> None:
     first = build(folder)
     done = run_chartgen(
