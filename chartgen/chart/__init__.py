@@ -171,7 +171,7 @@ class Chart(ChartFields):
         from chartgen.chart.requirements import derive_requirements
 
         evaluate = self._make_evaluator(release, namespace, upgrade=False)
-        installed = self._iter_installed_documents(release, namespace, upgrade=False)
+        installed = self.list_installed_documents(release, namespace, upgrade=False)
         # the head of a CRD has all that is needed, and parsing the rest is slow
         objects = [document.resolve_placeholders(manifest.head, evaluate) for manifest in installed]
         return derive_requirements(objects, self.values, release, namespace)
