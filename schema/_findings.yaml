@@ -57,8 +57,8 @@ file-skipped:
   weight: note
   about: chart
   text: >-
-    The file may contain Consul values, but `check` skipped it because it is encrypted or probably belongs to another
-    chart. To check the file, pass it directly or list it in `chartgen.yaml`.
+    The file may contain Consul values, but `check` skipped it because it is encrypted, is a template, or probably
+    belongs to another chart. To check the file, pass it directly or list it in `chartgen.yaml`.
 file-too-large:
   weight: refused
   about: whole text

@@ -38,21 +38,25 @@ class _ToolSteps(NamedTuple):
 _STEPS: dict[Tool, _ToolSteps] = {
     "terraform": _ToolSteps(
         _HELM_EXPORT,
-        "remove `repository`, `version`, `values` and every `set`, keep `name` and `namespace`, and add these lines",
+        "remove `chart`, `repository`, `version`, `values`, `reuse_values`, `reset_values`,\n"
+        "and every `set`, `set_list`, `set_sensitive` and `set_wo`, including `dynamic` blocks.\n"
+        "Keep `name` and `namespace`, and add these lines",
         'chart        = "${{path.module}}/{archive}"\nreuse_values = false\nreset_values = true\n',
         "values",
     ),
     "flux": _ToolSteps(
         _HELM_EXPORT,
-        "remove `chart`, `values` and `valuesFrom`, keep the names and namespaces, and add an OCIRepository for\n"
-        f"oci://{_REGISTRY}/{CHART_NAME} with the tag {_FIRST_VERSION} (see docs/guides/flux.md). Then add",
+        "remove `chart`, `chartRef`, `values` and `valuesFrom`, also from any patches.\n"
+        "Keep the names and namespaces, and add an OCIRepository for\n"
+        f"oci://{_REGISTRY}/{CHART_NAME} with the tag {_FIRST_VERSION} (see docs/guides/flux.md). Then set",
         f"spec:\n  chartRef:\n    kind: OCIRepository\n    name: {CHART_NAME}\n  upgrade:\n    preserveValues: false\n",
         "  values",
         needs_registry=True,
     ),
     "argocd": _ToolSteps(
         "argocd app manifests {application}",
-        "disable automated sync until you have reviewed Argo CD's diff, and replace the chart's source with",
+        "disable automated sync until you have reviewed Argo CD's diff. Then replace the chart's\n"
+        "whole source, including `path` and the values, value files and parameters under `helm`, with",
         f"repoURL: {_REGISTRY}\nchart: {CHART_NAME}\ntargetRevision: {_FIRST_VERSION}\n"
         "helm:\n  releaseName: {release}\n",
         "  valuesObject",
@@ -60,7 +64,9 @@ _STEPS: dict[Tool, _ToolSteps] = {
     ),
     "helmfile": _ToolSteps(
         _HELM_EXPORT,
-        "remove `version`, `values`, `secrets` and every `set`, keep `name` and `namespace`, and add these lines",
+        "remove `chart`, `version`, `values`, `valuesTemplate`, `secrets`, `reuseValues`,\n"
+        "`set`, `setString` and `setTemplate`, including any that the release inherits from a template.\n"
+        "Keep `name` and `namespace`, and add these lines",
         "chart: ./{archive}\nreuseValues: false\n",
         "values",
     ),
@@ -74,7 +80,8 @@ _STEPS: dict[Tool, _ToolSteps] = {
     ),
     "k3s": _ToolSteps(
         _HELM_EXPORT,
-        "remove `repo`, `valuesContent`, `set` and any HelmChartConfig, and keep the names and namespaces. Set\n"
+        "remove `chart`, `chartContent`, `repo`, `version`, `values`, `valuesContent`,\n"
+        "`valuesSecrets`, `set` and any HelmChartConfig, and keep the names and namespaces. Set\n"
         "`failurePolicy`, or the controller will uninstall Consul if the upgrade fails. Add",
         f"spec:\n  chart: oci://{_REGISTRY}/{CHART_NAME}\n  version: {_FIRST_VERSION}\n  failurePolicy: abort\n"
         "  # without any values, Helm reuses the old ones\n  valuesContent: 'global: {{}}'\n",
@@ -83,7 +90,8 @@ _STEPS: dict[Tool, _ToolSteps] = {
     ),
     "umbrella": _ToolSteps(
         _HELM_EXPORT,
-        "change these fields of the dependency, remove its values from the parent's values files, and run\n"
+        "change these fields of the dependency, remove its values from the parent's values files\n"
+        "(except the key that its `condition` reads), delete any copy of the old chart in charts/, and run\n"
         "`helm dependency update`",
         f"repository: file://{{unpacked}}\nversion: {_FIRST_VERSION}\n",
         "",

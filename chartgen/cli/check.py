@@ -1,6 +1,6 @@
 """The `check` command."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from functools import partial
 from typing import Any
@@ -115,9 +115,10 @@ def check(
             options = Options(**compiling._asdict(), selection=build_file.selection, chart_version=chart_version)
             findings, finder = [*subjects.findings], TargetFinder(build_file)
             groups = [inputs._replace(files=(*inputs.files, file)) for file in subjects.files] if paths else [inputs]
+            check_inputs = _choose_file_checker(paths, subjects, output)
             for group in groups:
                 candidates = tuple(finder.inspect_files(group.files))
-                file_findings = _check_inputs(group, options.with_target_candidates(*candidates), output)
+                file_findings = check_inputs(group, options.with_target_candidates(*candidates))
                 is_compiled = any(candidate.consul for candidate in candidates)
                 findings += file_findings if is_compiled else _adapt_hints_to_deployments(file_findings, subjects)
             deployment_findings, entries, unknown_count = _check_deployments(subjects, inputs, options, output)
@@ -126,6 +127,26 @@ def check(
     if output.format == "text" and (subjects.files or entries or findings or not skip_others):
         _print_check_summary(findings, subjects, unknown_count, output)
     return USAGE_ERROR if subjects.is_empty else get_exit_code(findings, fail_level)
+
+
+def _choose_file_checker(
+    paths: Sequence[str], subjects: check_paths.CheckSubjects, output: Output
+) -> Callable[[ValuesArguments, Options], list[Finding]]:
+    """Return the function that checks a values file. It assumes less about a file that the user did not pass."""
+    check_inputs, discovered = partial(_check_inputs, output=output), {*subjects.files} - {*paths}
+    if not discovered:
+        return check_inputs
+    # imported lazily: only a search discovers files
+    from chartgen.cli.check_discovered import DiscoveredFileChecker
+
+    checker = DiscoveredFileChecker(subjects.snapshots)
+
+    def check_file(inputs: ValuesArguments, options: Options) -> list[Finding]:
+        if inputs.files[-1] not in discovered:
+            return check_inputs(inputs, options)
+        return checker.check(inputs.files[-1], inputs.load_inputs().sources, partial(check_inputs, inputs), options)
+
+    return check_file
 
 
 def _adapt_hints_to_deployments(findings: list[Finding], subjects: check_paths.CheckSubjects) -> list[Finding]:

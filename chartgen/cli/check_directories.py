@@ -11,10 +11,13 @@ from chartgen.cli.chart_options import ChartSelection
 from chartgen.cli.deployment_search import DeploymentSearch, report_unread_files
 from chartgen.cli.output import Output
 from chartgen.compiler import selection
+from chartgen.discovery import classify
 from chartgen.findings import Finding, Rejected
 from chartgen.project import BuildFile
 from chartgen.project.file_source import normalize_path
 from chartgen.report.finding import get_report_location, is_file_span
+from chartgen.schema import nodes
+from chartgen.values.files import read_input
 from chartgen.values.inputs import ValuesArguments
 
 
@@ -38,7 +41,13 @@ def check_discovered_projects(
     search_result = values_search.find_values_files(
         paths, output, skip_others=skip_others, include_probable=True, known=deployments.classifications
     )
-    skipped = [*search_result.skipped, *report_unread_files(deployments.deployments)]
+    skipped = [*report_unread_files(deployments.deployments)]
+    for note in search_result.skipped:
+        # where the deployments are known, a file that shares a few keys with Consul's chart is another chart's
+        if not deployments.deployments or _has_consul_evidence(Path(note.spans[0].source)):
+            skipped.append(note)
+        else:
+            output.detail(note.message)
     findings = [*filter(selection.create_selector(read_build_file().selection, ()).record_and_select, skipped)]
     discovered = {Path(file).resolve() for file in search_result.files if file not in paths}
     # None selects every chart; a chartgen.yaml above the searched directories contributes only the charts that use a
@@ -56,6 +65,13 @@ def check_discovered_projects(
     covered = layers | deployments.own_files
     files = [file for file in search_result.files if file in paths or Path(file).resolve() not in covered]
     return files, findings, bool(layers)
+
+
+def _has_consul_evidence(file: Path) -> bool:
+    """Return whether a file's name or text mentions Consul, or the file has a key that only Consul's chart has."""
+    text = read_input(str(file)).decode(errors="replace")
+    evidence = classify.collect_key_evidence(classify.recover_key_outline(text))
+    return "consul" in f"{file} {text}".lower() or any(map(nodes.find_node, evidence.distinctive))
 
 
 def _check_project(

@@ -99,6 +99,9 @@ def _report_nothing_checked(paths: Sequence[str], search: "DeploymentSearch", *,
         message = f"the chart named consul in {names} is not HashiCorp's, so nothing was checked"
         # nothing in the repository is wrong; the exit code still says that nothing was checked
         return Finding("nothing-checked", message, "unwise")
+    if is_search and (vendored := search.describe_vendored_chart(paths)):
+        message = f"no Consul values found in {names}; {vendored}"
+        return Finding("nothing-checked", message, hint="pass the values file that you install this chart with")
     if is_search:
         hint = f"pass the values file directly, or list it in {FILE}; -v shows why each file was skipped"
         return Finding("nothing-checked", f"no Consul values found in {names}", hint=hint)

@@ -29,6 +29,16 @@ class DeploymentSearch(NamedTuple):
     # the repositories that were searched, with all of their deployments
     snapshots: Sequence[Snapshot] = ()
 
+    def describe_vendored_chart(self, paths: Sequence[str]) -> str:
+        """Describe a copy of HashiCorp's chart under `paths`, or return "". Call it if there are no deployments."""
+        descriptions = (
+            f"{Path(directory, 'values.yaml').as_posix()} has only the defaults of HashiCorp's chart {chart.version}"
+            for repository, _ in self.snapshots
+            for directory, chart in charts.find_vendored_charts(repository).items()
+            if any(Path(directory).resolve().is_relative_to(Path(path).resolve()) for path in paths)
+        )
+        return next(descriptions, "")
+
 
 def find_deployments(paths: Sequence[str]) -> DeploymentSearch:
     """Find the deployments that use any file at or under `paths`.

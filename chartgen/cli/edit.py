@@ -8,8 +8,10 @@ from pathlib import Path
 from typing import TypeAlias
 
 import click
+import yaml
 
 from chartgen.cli import edit_deployments, values_search
+from chartgen.cli.check_discovered import DiscoveredFileChecker
 from chartgen.cli.command import command
 from chartgen.cli.deployment_search import DeploymentSearch, find_deployments
 from chartgen.cli.options import (
@@ -38,7 +40,7 @@ from chartgen.rewrite.tidy import tidy_values_text
 from chartgen.rewrite.upgrade_steps import NEEDS_NEWER_CHART
 from chartgen.rewrite.yaml_edits import NotEditable
 from chartgen.schema import chart_versions
-from chartgen.values import source
+from chartgen.values import merge_sources, source
 from chartgen.values.files import get_display_name, is_pipe
 from chartgen.values.inputs import LoadedValues
 from chartgen.values.writing import write_file
@@ -47,6 +49,9 @@ from chartgen.values.writing import write_file
 EditResult: TypeAlias = tuple[str, Sequence[Finding], Sequence[Finding]]
 # takes a file's text and name
 FileEditor: TypeAlias = Callable[[str, str], EditResult]
+
+# what `migrate` reports about the upgrade; these findings have no location
+_UPGRADE_ADVICE = ("default-changed", "upgrade-step")
 
 _FILES_ARGUMENT = click.argument(
     "files", nargs=-1, required=True, metavar="FILE...", type=click.Path(exists=True, allow_dash=True)
@@ -133,7 +138,22 @@ def fix(
     options, excluded = Options(chart_version=since), {Path(path).resolve() for path in paths}
     plans = edit_deployments.plan_fixes(search.snapshots, files, options, excluded=excluded, unsafe_fixes=unsafe_fixes)
     results = [_apply_deployment_edits(snapshot, edits, output, only_diff=only_diff) for snapshot, edits in plans]
-    edit = partial(_fix_in_context, fixes.fix_values_text, context, unsafe_fixes=unsafe_fixes)
+    checker = DiscoveredFileChecker(search.snapshots)
+
+    def edit(text: str, name: str) -> EditResult:
+        new_text, fixed, remaining = _fix_in_context(
+            fixes.fix_values_text, context, text, name, unsafe_fixes=unsafe_fixes
+        )
+        if name in files or name not in paths or context.has_known_layers(name) or not has_errors(remaining):
+            return new_text, fixed, remaining
+        # report a discovered file as `check` does
+        loaded = LoadedValues((source.read_text(new_text, name),))
+        with context.use_consul(new_text, name):
+            findings = checker.check(
+                name, loaded.sources, lambda pinned: pipeline.run_pipeline(loaded, pinned).findings, options
+            )
+        return new_text, fixed, [*findings, *(finding for finding in remaining if finding.code == fixes.UNSAFE_FIX)]
+
     return _edit_files(paths, edit, output, only_diff=only_diff, alone=not others, earlier=results)
 
 
@@ -427,7 +447,11 @@ def _edit_text(text: str, file: str, edit: FileEditor, inform: Callable[[str], o
         reason = "the parent chart's `global` values also apply" if alone else "-f only supports top-level values"
         for key in subchart_keys:
             inform(f"{name}: skipped the values under {key}: {reason}")
-        return text, (), _check_subcharts(text, name)
+        # the values stay as they are, but the advice for the upgrade still applies
+        merged = (merge_sources(chart.sources) for chart in parent_values.split_by_subchart(LoadedValues((loaded,))))
+        findings = (finding for user in merged for finding in edit(yaml.safe_dump(user), name)[2])
+        advice = [finding for finding in findings if finding.code in _UPGRADE_ADVICE]
+        return text, (), [*_check_subcharts(text, name), *advice]
     after, applied, remaining = edit(text, name)
     if (
         after != text
@@ -451,7 +475,7 @@ def _edit_subcharts(
         # their lines are those of the extracted text
         whole_file = (Span(name, 0, 0),)
         notes.extend(replace(finding, spans=whole_file) for finding in remaining if finding.code == fixes.UNSAFE_FIX)
-        notes.extend(finding for finding in remaining if finding.code in (NEEDS_NEWER_CHART, "upgrade-step"))
+        notes.extend(finding for finding in remaining if finding.code in (NEEDS_NEWER_CHART, *_UPGRADE_ADVICE))
         return new_text, applied
 
     for key in keys:

@@ -12,8 +12,9 @@ from chartgen.discovery.deployment import Deployment
 from chartgen.discovery.snapshot import Snapshot
 from chartgen.findings import Finding
 from chartgen.report.deployments import describe_deployment
-from chartgen.rewrite import deployment_values, fix, shared_text, upgrade_steps
+from chartgen.rewrite import changed_defaults, deployment_values, fix, shared_text, upgrade_steps
 from chartgen.rewrite.deployment_fix import DeploymentEdits, DeploymentFixer
+from chartgen.values.source import read_mapping
 from chartgen.values.user_text import replace_nonprintable
 from chartgen.values.writing import write_file
 
@@ -115,7 +116,8 @@ def print_upgrade_steps(
         if version := deployment_values.find_pinned_version([deployment], Options(chart_version=since)):
             output.info(f"{description}: upgrade steps for its merged values")
             user = deployment_values.merge_known_values(deployment.layers)
-            output.warn([*upgrade_steps.describe_upgrade_steps(user, version)])
+            defaults = changed_defaults.report_default_changes([read_mapping(user)], user, version) if since else ()
+            output.warn([*defaults, *upgrade_steps.describe_upgrade_steps(user, version)])
         else:
             output.info(f"{description}: to list its upgrade steps, pass --from CHART_VERSION")
 

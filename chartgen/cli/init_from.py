@@ -27,6 +27,8 @@ def convert_deployment(path: str, values_file: Path, selector: str | None, chart
     search = find_deployments([path])
     if not search.deployments:
         message = f"no release of HashiCorp's Consul chart found in {path}"
+        if vendored := search.describe_vendored_chart([path]):
+            message += f"; {vendored}"
         hint = "pass the directory of the repository, or the file that declares the release"
         raise Rejected([*search.findings, Finding("nothing-checked", message, hint=hint)])
     deployment = _choose_deployment(search.deployments, selector)

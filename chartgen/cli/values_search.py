@@ -10,6 +10,7 @@ from chartgen.compiler.baseline import baseline_file
 from chartgen.discovery import classify
 from chartgen.discovery.classify import FileClassification
 from chartgen.discovery.compiled_charts import is_compiled_chart
+from chartgen.discovery.placeholders import is_unparsable_template
 from chartgen.discovery.walk import walk_files
 from chartgen.findings import Finding, Rejected, Span
 from chartgen.project.entries import expand_charts
@@ -17,6 +18,7 @@ from chartgen.project.file_source import DiskFiles
 from chartgen.values import files, source
 
 _SUFFIXES = (".yaml", ".yml", ".json")
+_TEMPLATE = "it is a template for another tool"
 
 
 class SearchResult(NamedTuple):
@@ -98,6 +100,8 @@ def _find_known_classification(
 def _report_skipped_file(file: Path, reason: str) -> Finding:
     name = file.as_posix()
     hint = f"if the file contains Consul values, pass it directly or list it in {project.FILE}"
+    if reason == _TEMPLATE:
+        hint = "to check its values, render the template and pass the output"
     return Finding("file-skipped", f"{name} was not checked: {reason}", spans=(Span(name, 0, 0),), hint=hint)
 
 
@@ -175,12 +179,15 @@ def _classify_file(
         return FileClassification("ours")
     if not is_listed and (classification := classify.classify_without_parsing(file, text)):
         return classification
-    error_code = ""
+    error_code, is_template = "", False
     try:
         data = source.read_text(text, file.name).data
     except Rejected as rejected:
         error_code, data = rejected.diagnostics[0].code, classify.recover_key_outline(text)
+        is_template = not is_listed and is_unparsable_template(text, rejected.diagnostics)
     ownership = classify.classify_file(file, data, root, text=text, listed=is_listed, chosen=chosen)
+    if is_template:
+        return FileClassification("uncertain" if ownership.verdict == "ours" else "none", _TEMPLATE)
     if include_probable and ownership.verdict == "uncertain" and classify.is_likely_consul_file(file, data, root):
         return FileClassification("ours")
     if (

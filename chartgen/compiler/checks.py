@@ -25,7 +25,7 @@ from chartgen.secrets.findings import redact_findings
 from chartgen.transforms import Transforms
 from chartgen.validation import embedded, install_time, schema_errors, unexpanded_variables, validator
 from chartgen.values import MergedValues, tree
-from chartgen.values.access_tracking import Section
+from chartgen.values.access_tracking import Section, paths_overlap
 from chartgen.values.inputs import LoadedValues
 from chartgen.values.source import Source
 
@@ -150,7 +150,7 @@ def run_rules(checked: CheckResult) -> CheckResult:
         checked = checked._replace(reads=rule_results.reads, blocking_paths=rule_results.invalid_paths)
         findings = [
             *_deduplicate_findings(findings, rule_results.findings),
-            *report_skipped_rules(rule_results.invalid_paths),
+            *report_skipped_rules(rule_results.invalid_paths, findings),
             *string_coercion.check_string_coercion(user, sources),
         ]
         findings += disabled_features.check_disabled_features(
@@ -271,12 +271,15 @@ def _deduplicate_findings(findings: Sequence[Finding], rule_findings: Sequence[F
     yield from (finding for finding in rule_findings if finding.path not in reported)
 
 
-def report_skipped_rules(paths: Iterable[KeyPath]) -> Iterable[Finding]:
+def report_skipped_rules(paths: Iterable[KeyPath], findings: Sequence[Finding]) -> Iterable[Finding]:
     """Yield a note that some rules were skipped because the values at `paths` are invalid, if there are any.
 
-    The note neither counts nor names the rules, so that adding a rule does not change the note.
+    The note neither counts nor names the rules, so that adding a rule does not change the note. If `findings` say
+    that a key is misspelled or misplaced, the note names that key as the user wrote it.
     """
-    keys = sorted(map(format_path, paths))
+    written = {finding.meant: finding.path for finding in flatten_findings(findings) if finding.meant}
+    blamed = (next((key for meant, key in written.items() if paths_overlap(path, meant)), path) for path in paths)
+    keys = sorted({*map(format_path, blamed)})
     if keys:
         verb = "is" if len(keys) == 1 else "are"
         yield Finding("rules-wait", f"some checks were skipped because {', '.join(keys)} {verb} invalid")

@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from chartgen import values
 from chartgen.compiler import pipeline, unknown_values
+from chartgen.compiler.official.relevance import is_about_image_version
 from chartgen.compiler.options import Options
 from chartgen.discovery.deployment import Deployment, Layer, Unknown
 from chartgen.discovery.layers import build_unknown_layer
@@ -39,12 +40,20 @@ def check_deployment(deployment: Deployment, options: Options) -> DeploymentResu
         LoadedValues(tuple(sources), read_findings, unknown_paths), _add_deployment_target(options, deployment)
     )
     findings = [
-        _add_fallback_location(adapt_caveat_to_deployment(finding), deployment)
+        _add_fallback_location(_adapt_to_deployment(finding), deployment)
         for finding in unknown_values.select_certain_findings(checked, unknown_paths)
     ]
     if options.chart_version is None and deployment.chart_version is None:
         findings = [*_adjust_unpinned_findings(findings, is_unknown=deployment.chart_version_span is not None)]
     return DeploymentResult(deployment, _redact_secrets(findings, layers), unknown)
+
+
+def _adapt_to_deployment(finding: Finding) -> Finding:
+    """Replace the advice that applies only to a file on the command line."""
+    if finding.code == "values-of-a-parent-chart":
+        key = format_path(finding.path)
+        return replace(finding, hint=f"the Consul chart ignores {key}; move the values under it to the top level")
+    return adapt_caveat_to_deployment(finding)
 
 
 def _add_fallback_location(finding: Finding, deployment: Deployment) -> Finding:
@@ -71,21 +80,28 @@ def _add_deployment_target(options: Options, deployment: Deployment) -> Options:
 def _adjust_unpinned_findings(findings: Iterable[Finding], *, is_unknown: bool) -> Iterator[Finding]:
     """Adjust the findings for a deployment whose chart version is unpinned or unknown.
 
-    If the version is unknown, version-dependent findings become warnings, and `chart-outdated` is dropped.
+    If the version is unknown, version-dependent findings become warnings, and `chart-outdated` is dropped. Without a pin,
+    the running release may be older than the latest chart, so the keys and images of older charts are warnings.
     """
+    latest = resolve_pin("*").version
     for finding in findings:
+        problem, _, pin = finding.message.partition("; you pin ")
         if finding.code == "chart-version-assumed":
             reason = (
                 "the chart version cannot be resolved from the repository"
                 if is_unknown
                 else "no chart version is pinned"
             )
-            yield replace(finding, message=f"{reason}; checked against chart {resolve_pin('*').version}")
-        elif not is_unknown or not _is_version_dependent(finding):
+            yield replace(finding, message=f"{reason}; checked against chart {latest}")
+        elif is_unknown and _is_version_dependent(finding):
+            if finding.code != "chart-outdated":
+                message = f"{problem} (not verified: the chart version is unknown)"
+                yield replace(finding, message=message, weight="unwise", fix=None, parts=())
+        elif pin or (finding.severity == "error" and is_about_image_version(finding)):
+            message = f"{problem} (no chart version is pinned, so the next upgrade will install {latest})"
+            yield replace(finding, message=message, weight="unwise")
+        else:
             yield finding
-        elif finding.code != "chart-outdated":
-            message = f"{finding.message.partition('; you pin ')[0]} (not verified: the chart version is unknown)"
-            yield replace(finding, message=message, weight="unwise", fix=None, parts=())
 
 
 def _is_version_dependent(finding: Finding) -> bool:

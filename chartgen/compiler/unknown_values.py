@@ -59,7 +59,7 @@ def select_certain_findings(checked: CheckResult, unknown_paths: Collection[KeyP
             for path in checked.blocking_paths
             if not any(unknown and paths_overlap(path, unknown) for unknown in unknown_paths)
         ]
-        findings += checks.report_skipped_rules(invalid_paths)
+        findings += checks.report_skipped_rules(invalid_paths, checked.findings)
     return findings
 
 

@@ -75,6 +75,13 @@ def identify_local_chart(repository: Repository, directory: str) -> ChartIdentit
     return ChartIdentity("other")
 
 
+def find_vendored_charts(repository: Repository) -> dict[str, ChartIdentity]:
+    """Return the copies of HashiCorp's chart in a repository, by directory."""
+    directories = map(get_directory, repository.find_files("Chart.yaml", "consul"))
+    identities = {directory: identify_local_chart(repository, directory) for directory in directories}
+    return {directory: chart for directory, chart in identities.items() if chart and chart.kind == "official"}
+
+
 def _has_consul_dependency(metadata: Mapping[str, Any]) -> bool:
     dependencies = metadata.get("dependencies")
     return isinstance(dependencies, list) and any(

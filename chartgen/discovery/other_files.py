@@ -31,7 +31,9 @@ def summarize_wrong_file(
     files = [source.name for source in sources if not source.name.startswith(("--", "<"))]
     name = files[0] if len(files) == 1 else "FILE"
     file = shlex.quote(name)
-    if (wrong_file := _detect_kustomization(user, name) or _detect_non_values_file(user, name)) is not None:
+    # the name of a file that embeds the values says nothing about them
+    own_name = "FILE" if any(source.is_embedded for source in sources) else name
+    if (wrong_file := _detect_kustomization(user, own_name) or _detect_non_values_file(user, name)) is not None:
         return [wrong_file]
     if subchart_keys := classify.classify_values(user).subchart_keys:
         # in a file, the other keys belong to other charts; flags are all for this one

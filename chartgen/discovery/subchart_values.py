@@ -26,6 +26,17 @@ def extract_subchart_layers(
 
 def _extract_section(layer: Layer, key: str) -> Layer:
     section = layer.source.data.get(key)
+    # a flag such as --set-json may assign the whole section
+    edits = [
+        edit
+        for path, value in layer.source.edits
+        for edit in (
+            [((key, name), item) for name, item in value.items()]
+            if path == (key,) and isinstance(value, Mapping)
+            else [(path, value)]
+        )
+    ]
+    layer = layer._replace(source=layer.source._replace(edits=tuple(edits)))
     moved = _move_paths(layer, lambda path: path[1:] if path[:1] in ((), (key,)) else None)
     return moved._replace(source=moved.source._replace(data=section if isinstance(section, Mapping) else {}))
 

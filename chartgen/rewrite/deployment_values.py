@@ -56,6 +56,9 @@ def find_pinned_version(deployments: Sequence[Deployment], options: Options) -> 
 def build_release_context(deployment: Deployment, options: Options) -> ReleaseContext:
     """Return a deployment's chart version, release name and namespace as a `ReleaseContext` without layers."""
     since = find_pinned_version([deployment], options)
+    if since is None and (pin := resolve_pin(deployment.chart_version or "")).is_before("1.0.0"):
+        # the whole range, such as 0.49.x, predates the current defaults
+        since = pin.version
     consul = resolve_pin(since).consul if since else None
     target = TargetCandidate(TargetOrigin.DEPLOYMENT, deployment.name, consul, deployment.release, deployment.namespace)
     return ReleaseContext(since=since, options=Options(consul=options.consul, candidates=(target,)))

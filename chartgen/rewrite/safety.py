@@ -20,6 +20,8 @@ from chartgen.values.source import Source
 UserValues: TypeAlias = Mapping[str, Any]
 
 _UNDETERMINED = "the effect of the change cannot be determined because the values have an error"
+# these decide which pods a change affects; charts before 1.0 default to three servers, client agents and no injector
+_CLUSTER_KEYS: tuple[KeyPath, ...] = (("server", "replicas"), ("client", "enabled"), ("connectInject", "enabled"))
 
 
 class ReleaseContext(NamedTuple):
@@ -50,18 +52,14 @@ def find_upgrade_risk(before: UserValues, after: UserValues, release: ReleaseCon
     if not changed:
         return ""
     try:
-        if risk := _assess_upgrade(old, new, changed, release.options):
+        if risk := _assess_with_chart_defaults(old, new, changed, release):
             return risk
     except Rejected as rejected:
         return f"{_UNDETERMINED}: {_list_errors(rejected)[0].message}"
-    for condition, inherited in _iter_inherited_values(
-        [path for path in changed if not tree.has_path(old, path)], release
-    ):
-        layered = (
-            values.merge_sources([source.read_mapping(inherited), source.read_mapping(data)]) for data in (old, new)
-        )
+    unset = [path for path in changed if not tree.has_path(old, path)]
+    for condition, inherited in _iter_inherited_values(unset, release):
         try:
-            if risk := _assess_upgrade(next(layered), next(layered), changed, release.options):
+            if risk := _assess_with_chart_defaults(_merge(inherited, old), _merge(inherited, new), changed, release):
                 return f"{condition}, {risk}"
         except Rejected:
             # the release cannot be running with these values
@@ -115,20 +113,41 @@ def _iter_inherited_values(paths: Sequence[KeyPath], release: ReleaseContext) ->
         (f"if this file is merged over {neighbor.name}", {path: tree.get_value(neighbor.data, path) for path in paths})
         for neighbor in release.neighbors
     ]
-    # images are excluded because every chart version has its own
-    keys = [path for path in paths if format_path(path) not in schema.list_paths_referencing("imageReference")]
-    for version in [release.since] if release.since else reversed(chart_versions.list_chart_versions()):
-        defaults = {key: chart_versions.get_default(key, version) for key in keys}
-        alternatives.append((f"with the defaults of chart {version}", defaults))
+    for version in () if release.since else reversed(chart_versions.list_chart_versions()):
+        alternatives.append((f"with the defaults of chart {version}", _get_chart_defaults(paths, version)))
     seen: list[UserValues] = [{}]
     for condition, leaves in alternatives:
-        inherited: UserValues = {}
-        for path, value in leaves.items():
-            if value is not None and not tree.is_identical(value, tree.get_value(schema.load_defaults(), path)):
-                inherited = tree.replace_value(inherited, path, value)
-        if inherited not in seen:
+        if (inherited := _nest_overrides(leaves)) not in seen:
             seen.append(inherited)
             yield condition, inherited
+
+
+def _get_chart_defaults(paths: Collection[KeyPath], version: str) -> dict[KeyPath, Any]:
+    """Return a chart version's defaults for `paths` and for the keys that shape a cluster."""
+    # images are excluded because every chart version has its own
+    keys = [path for path in paths if format_path(path) not in schema.list_paths_referencing("imageReference")]
+    return {key: chart_versions.get_default(key, version) for key in (*keys, *_CLUSTER_KEYS)}
+
+
+def _nest_overrides(leaves: Mapping[KeyPath, Any]) -> UserValues:
+    """Return the leaves that differ from the current defaults, as nested values."""
+    nested: UserValues = {}
+    for path, value in leaves.items():
+        if value is not None and not tree.is_identical(value, tree.get_value(schema.load_defaults(), path)):
+            nested = tree.replace_value(nested, path, value)
+    return nested
+
+
+def _merge(below: UserValues, above: UserValues) -> UserValues:
+    return values.merge_sources([source.read_mapping(below), source.read_mapping(above)])
+
+
+def _assess_with_chart_defaults(
+    old: UserValues, new: UserValues, changed: Collection[KeyPath], release: ReleaseContext
+) -> str:
+    """Assess an upgrade over the defaults of the deployed chart version, if it is known."""
+    defaults = _nest_overrides(_get_chart_defaults(changed, release.since)) if release.since else {}
+    return _assess_upgrade(_merge(defaults, old), _merge(defaults, new), changed, release.options)
 
 
 def _assess_upgrade(old: UserValues, new: UserValues, changed: Collection[KeyPath], options: Options) -> str:

@@ -153,3 +153,13 @@ def test_edit_is_for_the_users_tool(tmp_path, text, edit):
 
 def test_every_tool_has_steps():
     assert set(instructions._STEPS) == set(get_args(Tool))
+
+
+@pytest.mark.parametrize(
+    ("name", "text"),
+    [("main.tf", format_helm_release("")), ("helmfile.yaml", format_helmfile(""))],
+    ids=["terraform", "helmfile"],
+)
+def test_edit_that_adds_a_chart_says_to_remove_the_old_one(tmp_path, name, text):
+    write_repository(tmp_path, {name: text})
+    assert "remove `chart`, " in run_chartgen("init", "--from", name, "new/values.yaml", cwd=tmp_path).stdout

@@ -51,9 +51,10 @@ def test_only_consul_values_are_checked(repository: Path, capsys: pytest.Capture
     assert {
         line.partition(":")[0] for line in told.out.splitlines() if ".yaml:" in line and "[file-skipped]" not in line
     } == {*CONSULS, "platform/Chart.yaml"}
-    # files that may be Consul values are listed, so that none is skipped silently
-    assert "apps/argocd/values-small.yaml was not checked: other charts use the same keys" in told.out
-    assert "apps/monitoring/values.yaml was not checked" in told.out
+    # beside known deployments, only -v lists the files that merely share keys with Consul's chart
+    assert "apps/argocd/values-small.yaml" not in told.out
+    commands.run_command(["check", "-v", "."])
+    assert "apps/argocd/values-small.yaml was not checked: other charts use the same keys" in capsys.readouterr().err
 
 
 def test_generic_keys_next_to_consul_values_count_as_consul_values(

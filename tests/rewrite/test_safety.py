@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from chartgen.compiler import pipeline
-from chartgen.rewrite.safety import find_upgrade_risk
+from chartgen.rewrite.safety import ReleaseContext, find_upgrade_risk
 from tests.support.commands import run_chartgen
 
 HARMLESS = "syncCatalog:\n  logLeve: debug\n"
@@ -88,3 +88,9 @@ def test_unknown_effect_is_a_risk() -> None:
 def test_nothing_is_compiled_unless_helm_reads_another_value(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(pipeline, "run_pipeline", lambda *_: pytest.fail("compiled"))
     assert find_upgrade_risk({"server": {"replicas": "3"}}, {"server": {"replicas": 3}}) == ""
+
+
+@pytest.mark.parametrize(("since", "is_safe"), [("0.49.8", True), ("2.0.3", False)])
+def test_change_is_assessed_with_the_replicas_of_the_deployed_chart(since: str, is_safe: bool) -> None:
+    risk = find_upgrade_risk({}, {"server": {"bootstrapExpect": 3}}, ReleaseContext(since=since))
+    assert (risk == "") == is_safe

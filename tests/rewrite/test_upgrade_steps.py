@@ -1,5 +1,8 @@
 """What each step of an upgrade path changes."""
 
+import pytest
+
+from chartgen.cli import commands
 from chartgen.rewrite.upgrade_steps import describe_upgrade_steps
 
 
@@ -15,3 +18,11 @@ def test_each_change_is_listed_at_its_step() -> None:
     assert steps["the default of server.replicas will change from 3 to 1"] == "chart 0.49.8 → 1.1.18"
     assert steps["apiGateway will no longer be read"] == "chart 1.3.9 → 1.5.9"
     assert "controller.enabled will no longer be read" not in steps
+
+
+@pytest.mark.parametrize("parent_values", ["", "global: {datacenter: eu}\n"])
+def test_changed_defaults_are_reported_for_a_parent_chart(tmp_path, capsys, parent_values):
+    file = tmp_path / "values.yaml"
+    file.write_text(f"{parent_values}consul:\n  connectInject:\n    enabled: true\n")
+    commands.run_command(["migrate", "--from", "0.49.8", str(file)])
+    assert "the default of server.replicas has changed since chart 0.49.8" in "".join(capsys.readouterr())

@@ -165,6 +165,11 @@ def is_hint_about_building(finding: Finding) -> bool:
     return "--consul" in finding.hint or "chartgen has no chart" in finding.hint
 
 
+def is_about_image_version(finding: Finding) -> bool:
+    """Return whether a finding is about an image that belongs to another chart version."""
+    return finding.code in ("incompatible-image", *_IMAGE_CODES)
+
+
 def _adapt_image_finding(finding: Finding, user: Mapping[str, Any], pin: ChartPin) -> Finding:
     """Suggest an official chart that matches an image, instead of a chart that chartgen builds."""
     if finding.code not in _IMAGE_CODES or not is_hint_about_building(finding):

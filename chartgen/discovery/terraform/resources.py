@@ -8,7 +8,19 @@ from chartgen.discovery.terraform.value import NotKnownError, Opaque, Value, mak
 from chartgen.discovery.terraform.workspace import Workspace
 
 # by resource type: the arguments that the provider returns unchanged
-_UNCHANGED_ARGUMENTS = {"helm_release": ("name", "namespace", "version"), "local_file": ("content", "filename")}
+_UNCHANGED_ARGUMENTS = {
+    "aws_s3_bucket_object": ("content",),
+    "aws_s3_object": ("content",),
+    "azurerm_storage_blob": ("source_content",),
+    "github_repository_file": ("content",),
+    "google_storage_bucket_object": ("content",),
+    "helm_release": ("name", "namespace", "version"),
+    "kubernetes_config_map": ("data",),
+    "kubernetes_config_map_v1": ("data",),
+    "local_file": ("content", "filename"),
+    "null_resource": ("triggers",),
+    "terraform_data": ("input",),
+}
 
 
 def read_resource_attribute(
@@ -32,6 +44,8 @@ def read_resource_attribute(
     if (resource_type, name) == ("template_file", "rendered"):
         names = read_argument(block, "vars") if "vars" in block.attributes else make_object({}, location)
         return workspace.render_template(read_argument(block, "template"), _convert_to_strings(names))
+    if (resource_type, name) == ("terraform_data", "output"):
+        return read_argument(block, "input")
     if name in _UNCHANGED_ARGUMENTS.get(resource_type, ()):
         return read_argument(block, name)
     if resource_type.startswith("kubernetes_") and (metadata := next(block.select("metadata"), None)):
