@@ -39,7 +39,7 @@ def check_with_pins(
     elif _count_mismatches(findings := check(None)) and (own_pins or other_pins):
         if likely := _select_distinct_versions(other_pins):
             pin, pinned_findings = _find_best_fit(check, likely)
-            if _count_mismatches(pinned_findings) <= _count_mismatches(findings):
+            if _count_mismatches(pinned_findings) < _count_mismatches(findings):
                 findings = [*_mark_as_assumed(name, pin, pinned_findings)]
         findings = _downgrade_errors(findings, _is_about_chart_version, "the file's chart version is unknown")
     if own_pins and all(pin.has_layers for pin in own_pins):
