@@ -1,0 +1,2 @@
+webhook:
+  - {use: GatewayPolicy}

@@ -1,0 +1,2 @@
+consul:
+  - {at: jwt, needs: enterprise}

@@ -1,0 +1,2 @@
+ingressGateways:
+  enabled: true
