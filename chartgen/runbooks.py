@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 from deepmerge import always_merger
 
 from chartgen.compiler.checks import CheckResult
-from chartgen.render import environment
+from chartgen.render import environment, list_generated_secrets
 from chartgen.render.scalar import Markup
 from chartgen.schema import bundled_paths, names
 from chartgen.secrets.search import find_secrets
@@ -91,6 +91,7 @@ def render_runbook(name: str, checked: CheckResult, target: Target, rebuild: Reb
         "has_secret": _has_secret,
     }
     with target.use_consul():
+        variables["remaining_secrets"] = list_generated_secrets(checked.view, checked.facts, only_remaining=True)
         module: Any = templates.get_template(f"{_DIRECTORY}/{name}{_SUFFIX}").make_module(variables)
     blockers = tuple(reason for reason, applies in module.blockers.items() if applies)
     has_build = "chartgen build" in str(module)

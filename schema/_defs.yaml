@@ -1149,6 +1149,12 @@ pod:
       description: CPU and memory for each container.
       examples:
         - {requests: {cpu: 50m, memory: 100Mi}, limits: {memory: 100Mi}}
+    initContainerResources:
+      $ref: "#/$defs/resourcesMap"
+      description: >-
+        CPU and memory for each init container, such as the servers' `locality-init`. Takes precedence over `resources`.
+      examples:
+        - {requests: {cpu: 50m, memory: 50Mi}, limits: {cpu: 50m, memory: 50Mi}}
     imagePullPolicy:
       $ref: "#/$defs/pullPolicy"
       type: [string, "null"]

@@ -21,6 +21,7 @@ from chartgen.schema import bundled_paths, consul_versions, names
 from chartgen.target.inputs import inspect_values
 
 if TYPE_CHECKING:
+    from chartgen.chart.overview import Overview
     from chartgen.chart.requirements import Requirements
 
 T = TypeVar("T")
@@ -79,7 +80,7 @@ class Chart(ChartFields):
                 self.values, self.late, renamed_images
             ),
             "README.md": readme.format_readme(
-                self.chart_yaml, self._build_command, self.values, self.listed(), self.late, self._diagram
+                self.chart_yaml, self._build_command, self.values, self.listed(), self.late, self.overview
             ),
             "values.schema.json": frozen.format_schema_file(self.values, self.late),
             "values.yaml": frozen.format_values_file(self.values, self.late),
@@ -134,22 +135,18 @@ class Chart(ChartFields):
         """Return the kind and name of each object, for a Helm release named RELEASE."""
         return [(row["kind"], row["name"]) for row in self.listed()]
 
-    @property
-    def _diagram(self) -> str:
-        """The Mermaid diagram for README.md; "" if only Helm can evaluate a template in the values."""
+    @cached_property
+    @_run_with_chart_schema
+    def overview(self) -> "Overview | None":
+        """The diagram and requirements for README.md; None if only Helm can evaluate a template in the values."""
         # imported lazily, because `check` writes no README.md
-        from chartgen.diagram import mermaid, topology
+        from chartgen.chart.overview import derive_overview
 
         try:
             evaluate = self._make_evaluator(names.CHART_NAME, names.CHART_NAME, upgrade=False)
-            objects = [
-                document.resolve_placeholders(manifest.data, evaluate)
-                for manifest in self.documents
-                if manifest.kind in topology.KINDS
-            ]
+            return derive_overview(self.documents, self.values, evaluate)
         except Rejected:
-            return ""
-        return mermaid.render_mermaid(topology.derive_topology(objects))
+            return None
 
     @_run_with_chart_schema
     def objects(self, release: str = "consul", namespace: str = "default", *, upgrade: bool = False) -> Iterator[Any]:

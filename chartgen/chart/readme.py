@@ -1,9 +1,11 @@
-"""Generate a chart's README.md: its purpose, values and objects."""
+"""Generate a chart's README.md: its purpose, requirements, values and objects."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 from chartgen import schema
+from chartgen.chart.overview import Overview
+from chartgen.chart.requirements.text import format_requirements_section
 from chartgen.findings import KeyPath, format_path
 from chartgen.render import scalar
 from chartgen.render.document import drop_nulls
@@ -18,12 +20,11 @@ def format_readme(
     values: Mapping[str, Any],
     objects: Iterable[Mapping[str, str]],
     install_values: Iterable[KeyPath],
-    diagram: str = "",
+    overview: Overview | None,
 ) -> str:
     """Return the content of README.md.
 
-    `build_command` rebuilds the unpacked chart, `install_values` are the paths of the install-time values, and
-    `diagram` is a Mermaid diagram of what runs.
+    `build_command` rebuilds the unpacked chart, and `install_values` are the paths of the install-time values.
     """
     archive = f"{chart_yaml['name']}-{chart_yaml['version']}.tgz"
     rows = "".join(f"| {row['kind']} | {row['name']} |\n" for row in objects)
@@ -41,7 +42,8 @@ def format_readme(
         f"    helm install consul ./{archive} --namespace consul --create-namespace\n\n"
         "You can install the chart under any release name and in any namespace, or use it as a dependency of another\n"
         "chart, with or without an alias.\n\n"
-        f"{_format_diagram_section(diagram)}"
+        f"## Requirements\n\n{_format_requirements(overview, has_install_values=bool(install_values))}\n"
+        f"{_format_diagram_section(overview.diagram if overview else '')}"
         f"{_format_install_values_section(values, sorted(install_values))}"
         "## Change a value\n\n"
         f"{'All other values' if install_values else 'Values'} are baked into the chart, and Helm rejects any attempt "
@@ -52,6 +54,16 @@ def format_readme(
         "The new chart version is written to `charts`, ready for `helm upgrade`.\n\n"
         f"## Values that differ from the defaults\n\n{values_table}\n"
         f"## Objects\n\n| kind | name |\n|---|---|\n{rows}"
+    )
+
+
+def _format_requirements(overview: Overview | None, *, has_install_values: bool) -> str:
+    if overview is None:
+        return "The requirements are unknown, because only Helm can evaluate a template in the values.\n"
+    return (
+        "For the release `consul` in the namespace `consul`"
+        f"{', with the default install-time values' if has_install_values else ''}:\n\n"
+        f"{format_requirements_section(overview.requirements)}"
     )
 
 

@@ -11,6 +11,7 @@ import click
 
 from chartgen.chart import Chart, index
 from chartgen.chart.index import Entry
+from chartgen.chart.requirements.text import summarize_requirements
 from chartgen.cli import options as common
 from chartgen.cli.build_file import is_on_command_line, resolve_charts
 from chartgen.cli.chart_options import ChartSelection, chart_options, is_project_run
@@ -355,6 +356,8 @@ def _write_chart(
     elif output.format == "text" and not output.quiet:
         print_target(chart.target, output)
         output.write(_format_build_summary(outcome, output) + _describe_baseline(kept, baseline_path))
+        if outcome.decision.next_step.action == "install":
+            output.write(_describe_requirements(outcome.decision.chart))
         print_next_step(outcome.decision.next_step, outcome.published.archive, output)
     return SUCCESS
 
@@ -374,6 +377,12 @@ def _format_build_summary(outcome: PublishOutcome, output: Output) -> str:
     rows = [(f"{entry['kind']}/{entry['name']}", entry["file"]) for entry in objects]
     listing = "\n\n" + format_table(("object", "file"), rows) if output.verbose else ""
     return f"{name}\n{len(objects)} objects in {published.place}{listing}\n"
+
+
+def _describe_requirements(chart: Chart) -> str:
+    """Return a line with the chart's main requirements, or "" if it has none."""
+    summary = summarize_requirements(chart.overview.requirements) if chart.overview is not None else ""
+    return f"{summary}\n" if summary else ""
 
 
 def _describe_baseline(kept: PreservedBaselineObjects | None, file: str | None) -> str:

@@ -123,6 +123,8 @@ def _create_starter_file(file: str | None, location: str | None, *, full: bool, 
         return 0
     write_file(path, text.encode())
     output.write(f"wrote {path}" + (f" with the schema {location}" if location else "") + "\n")
+    if kind is starter.VALUES and not full:
+        output.write(f"{starter.STARTER_REQUIREMENTS}\n")
     output.write(_format_next_commands(path, kind, with_schema=location is not None))
     return 0
 

@@ -7,6 +7,7 @@ from functools import partial
 from typing import Any, NamedTuple, TypeVar
 
 from chartgen.findings import KeyPath, Rejected
+from chartgen.kubernetes.accessors import get_map
 from chartgen.render import components, context, crds, environment, failures, pods, scalar
 from chartgen.render.components import TemplateFile
 from chartgen.render.context import EmbeddedTypeError
@@ -47,6 +48,11 @@ class ComponentConditions(NamedTuple):
     secrets: Mapping[str, Sequence[str]]
     # whether each named condition is true
     results: Mapping[str, bool]
+
+    def list_secrets(self, *, only_remaining: bool = False) -> list[str]:
+        """Return the name suffixes of the generated Secrets: all, or only those that remain after an uninstall."""
+        selected = (each for each in components.load_components() if each.secrets_remain or not only_remaining)
+        return [suffix for component in selected for suffix in self.secrets[component.name]]
 
 
 def render_components(
@@ -122,23 +128,28 @@ def render_components(
         documents += compute_cached(
             files, partial(_render_crds, selected_crds, variables, reads), earlier_reads.union(*reads)
         )
-    texts, object_files = {}, {document.template for document in documents}
+    texts = {}
+    summary = {
+        "files": {document.template for document in documents},
+        "remaining_hooks": _list_remaining_hooks(documents),
+        "remaining_secrets": conditions.list_secrets(only_remaining=True),
+    }
     for template in components.list_text_templates() if not only and not findings and not skip_failures else ():
         try:
-            texts[template.output] = _render_text_file(templates, template, variables, object_files)
+            texts[template.output] = _render_text_file(templates, template, {**variables, **summary})
         except Exception as error:
             findings.append(failures.convert_template_error(template, error, values))
     if findings and not skip_failures:
         raise Rejected(findings)
-    secrets = frozenset(variables["name"](suffix) for suffixes in conditions.secrets.values() for suffix in suffixes)
+    secrets = frozenset(variables["name"](suffix) for suffix in conditions.list_secrets())
     return RenderResult(pods.apply_pod_options(documents, values.get(pods.KEY)), secrets, texts)
 
 
-def list_generated_secrets(values: Section, facts: Facts) -> list[str]:
-    """Return the name suffixes of the Secrets that the release's Jobs and controllers create at run time."""
+def list_generated_secrets(values: Section, facts: Facts, *, only_remaining: bool = False) -> list[str]:
+    """Return the name suffixes of the Secrets that the release creates at run time, as `list_secrets` does."""
     variables = context.build_template_context(values, facts)
     conditions = _evaluate_conditions(environment.get_shared_environment(), variables, values.reads)
-    return [suffix for suffixes in conditions.secrets.values() for suffix in suffixes]
+    return conditions.list_secrets(only_remaining=only_remaining)
 
 
 def _evaluate_conditions(
@@ -195,17 +206,25 @@ def _render_crds(
     )
 
 
-def _render_text_file(
-    templates: ValuesEnvironment | None, template: TemplateFile, variables: Mapping[str, Any], files: set[str]
-) -> str:
-    """Render a chart file without Kubernetes objects, such as NOTES.txt. `files` lists the files with objects."""
+def _list_remaining_hooks(documents: Sequence[Document]) -> dict[str, list[str]]:
+    """Return the kinds of the hook objects that Helm never deletes, by object name."""
+    kinds: dict[str, list[str]] = {}
+    for document in documents:
+        annotations = get_map(document.head.get("metadata"), "annotations")
+        if "helm.sh/hook" in annotations and "hook-succeeded" not in str(annotations.get("helm.sh/hook-delete-policy")):
+            kinds.setdefault(document.name, []).append(document.kind)
+    return kinds
+
+
+def _render_text_file(templates: ValuesEnvironment | None, template: TemplateFile, variables: Mapping[str, Any]) -> str:
+    """Render a chart file without Kubernetes objects, such as NOTES.txt."""
     app_version = components.get_app_version(variables["values"])
     chart = {**components.load_chart_metadata(), **components.CHART_CONSTANTS, "appVersion": app_version}
     chart |= {"suspect_pattern": policy.SUSPECT, "reference_pattern": policy.REFERENCE_KEYS}
     return (
         environment.get_helm_file_environment(templates)
         .get_template(template.source)
-        .render({**variables, "chart": chart, "files": files})
+        .render({**variables, "chart": chart})
     )
 
 

@@ -37,6 +37,8 @@ class Component(NamedTuple):
     templates: tuple[TemplateFile, ...]
     # a Jinja expression for the name suffixes of the Secrets that the component creates at run time
     secrets: str
+    # whether these Secrets remain after an uninstall
+    secrets_remain: bool
     # named Jinja expressions that enable individual objects, such as CRDs
     conditions: Mapping[str, str]
     # known references to objects that do not exist, as (chart file, object) pairs
@@ -68,6 +70,7 @@ def _read_component(directory: str, files: Iterable[str]) -> Component:
             TemplateFile(f"{directory}/{file}", get_output_name(file.removesuffix(".yaml.j2"))) for file in sources
         ),
         secrets=declaration.get("secrets", "[]"),
+        secrets_remain=declaration.get("secrets_remain", False),
         conditions=declaration.get("conditions", {}),
         dangling=tuple((get_output_name(stem), target) for stem, target in declaration.get("dangling", {}).items()),
     )

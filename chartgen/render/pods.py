@@ -44,8 +44,10 @@ _POD_FIELDS: Mapping[str, KeyPath] = {
         )
     },
 }  # fmt: skip
+_INIT_RESOURCES = "initContainerResources"
 _CONTAINER_FIELDS = {
     "resources": "resources",
+    _INIT_RESOURCES: "resources",
     "containerSecurityContext": "securityContext",
     "imagePullPolicy": "imagePullPolicy",
     "env": "env",
@@ -122,10 +124,11 @@ def _iter_pod_options(pods: Mapping[str, Any], workload: str) -> Iterator[_PodOp
     overrides = pods.get(workload) or {}
     if pods.get(RESTRICTED):
         yield _PodOption((KEY, RESTRICTED), _RESTRICTED_CONTEXT, takes_precedence=False)
-    for name, value in (pods.get(DEFAULTS) or {}).items():
+    # the resources of init containers win over those of all containers: the first default wins, and the last override
+    for name, value in sorted((pods.get(DEFAULTS) or {}).items(), key=lambda item: item[0] != _INIT_RESOURCES):
         if value is not None and (name not in overrides or overrides[name] is not None):
             yield _PodOption((KEY, DEFAULTS, name), value, takes_precedence=False)
-    for name, value in overrides.items():
+    for name, value in sorted(overrides.items(), key=lambda item: item[0] == _INIT_RESOURCES):
         if value is not None:
             yield _PodOption((KEY, workload, name), value, takes_precedence=True)
 
@@ -160,7 +163,7 @@ def _iter_target_fields(name: str, template: Mapping[str, Any]) -> Iterator[KeyP
         yield _POD_FIELDS[name]
     if name not in _CONTAINER_FIELDS:
         return
-    for containers in ("initContainers", "containers"):
+    for containers in ("initContainers",) if name == _INIT_RESOURCES else ("initContainers", "containers"):
         for index, _ in enumerate(template["spec"].get(containers) or ()):
             yield ("spec", containers, index, _CONTAINER_FIELDS[name])
 

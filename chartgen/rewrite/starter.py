@@ -14,8 +14,13 @@ _STARTER_VALUES = """\
 global:
   name: consul
 server:
+  # Each server needs its own node, and a volume from the default StorageClass.
+  # On a single node (kind, minikube, Docker Desktop), use 1.
   replicas: 3
 """
+STARTER_REQUIREMENTS = (
+    "needs 3 nodes and a default StorageClass; on a laptop with one node (kind, minikube), set server.replicas to 1"
+)
 _STARTER_BUILD_FILE = """\
 # The charts that `chartgen check` and `chartgen build` process.
 charts:

@@ -308,7 +308,9 @@ class Facts:
 
 _ResourceEntries: TypeAlias = tuple[tuple[KeyPath, Mapping[str, Any]], ...]
 # besides sections, only these values are or contain `resources`
-_RESOURCE_KEYS = frozenset(("extraContainers", "gateways", "initContainer", "pods", "resources"))
+_RESOURCE_KEYS = frozenset(
+    ("extraContainers", "gateways", "initContainer", "initContainerResources", "pods", "resources")
+)
 
 
 def _collect_resources(node: Any, path: KeyPath) -> _ResourceEntries:
@@ -321,7 +323,7 @@ def _collect_resources(node: Any, path: KeyPath) -> _ResourceEntries:
         entries = node.items() if isinstance(node, dict) else enumerate(node)
     for key, item in entries:
         item_path = (*path, key)
-        if key == "resources" and isinstance(item, (Section, dict)):
+        if key in ("resources", "initContainerResources") and isinstance(item, (Section, dict)):
             resources.append((item_path, item))
         elif isinstance(item, (Section, dict, list)):
             resources += _collect_resources(item, item_path)

@@ -2,3 +2,4 @@
 # primary.
 when: global.federation.createFederationSecret
 secrets: '["federation"] if global.federation.createFederationSecret else []'
+secrets_remain: true

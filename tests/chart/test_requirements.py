@@ -4,6 +4,10 @@ import pytest
 
 import chartgen
 from chartgen.chart.requirements import HostPort
+from chartgen.chart.requirements.text import summarize_requirements
+from chartgen.rewrite import starter
+from chartgen.values import source
+from tests.support.commands import run_chartgen
 from tests.support.compiled import get_chart
 from tests.support.paths import ROOT
 
@@ -84,3 +88,55 @@ def test_client_agents_need_host_ports_and_a_privileged_namespace():
 def test_requests_are_summed_over_long_running_pods():
     server = {"replicas": 3, "resources": {"requests": {"cpu": "1", "memory": "1Gi"}, "limits": None}}
     assert derive({"server": server, "connectInject": {"enabled": False}}).requests == (3, 3 * 2**30)
+
+
+def test_build_prints_the_main_requirements_above_the_install_command(tmp_path):
+    result = run_chartgen("build", "-f", str(ROOT / "examples/secure.yaml"), cwd=tmp_path)
+    assert "\nneeds 3 nodes, a default StorageClass and the Secret consul-license with key `key`\n\n  " in result.stdout
+
+
+def test_chart_without_notable_requirements_has_no_summary():
+    assert summarize_requirements(derive_example("external-servers")._replace(secrets=())) == ""
+
+
+def test_init_states_the_requirements_of_its_file():
+    values = source.read_text(starter.VALUES.starter, "values.yaml").data
+    assert starter.STARTER_REQUIREMENTS.startswith(summarize_requirements(derive(values)) + ";")
+    values["server"]["replicas"] = 1
+    assert derive(values).nodes == 1
+
+
+@pytest.mark.parametrize(
+    ("example", "command"),
+    [
+        ("secure", "kubectl create secret generic consul-license --namespace consul --from-file=key=consul.hclic\n"),
+        ("external-servers", "consul-bootstrap --namespace consul --from-file=token=bootstrap.token\n"),
+        ("federation-secondary", "kubectl get secret consul-federation --namespace consul --context PRIMARY_CONTEXT"),
+        ("pods", "kubectl create configmap company-ca --namespace consul --from-file=FILE\n"),
+    ],
+)
+def test_readme_has_the_commands_that_create_the_secrets(example, command):
+    assert command in get_chart(ROOT / "examples" / f"{example}.yaml").files["README.md"]
+
+
+def test_readme_admits_that_requirements_are_unknown():
+    chart = chartgen.compile({"server": {"annotations": "key: '{{ .Capabilities.KubeVersion.Major }}'"}})
+    assert "The requirements are unknown" in chart.files["README.md"]
+
+
+def test_notes_name_what_an_uninstall_leaves_behind():
+    notes = get_chart(ROOT / "examples/secure.yaml").files["templates/NOTES.txt"].partition("leaves these objects")[2]
+    for leftover in (
+        "PersistentVolumeClaim data-",
+        "Secret consul-bootstrap-acl-token",
+        "ServiceAccount consul-tls-init",
+    ):
+        assert leftover in notes
+    # a pre-delete hook removes the certificates
+    assert "consul-ca-cert" not in notes
+
+
+def test_notes_warn_if_an_uninstall_deletes_the_data():
+    chart = chartgen.compile({"server": {"persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Delete"}}})
+    assert "`helm uninstall` deletes the servers' data" in chart.files["templates/NOTES.txt"]
+    assert "PersistentVolumeClaim data-" not in chart.files["templates/NOTES.txt"]

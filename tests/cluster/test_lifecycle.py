@@ -49,10 +49,13 @@ def test_release_survives_its_full_lifecycle(cluster: Cluster, path: Path, tmp_p
         cluster.helm.rollback(RELEASE, 1, namespace)
         assert_chart_is_installed(cluster, chart, namespace, "rollback")
         cluster.helm.test(RELEASE, namespace)
+        notes = cluster.helm.status(RELEASE, namespace)["info"]["notes"]
         cluster.helm.uninstall(RELEASE, namespace)
         documented = list_expected_leftovers(changed, namespace)
         left = wait_for_objects(lambda: list_objects(cluster.api, namespace) - before, documented)
         assert left == documented
+        for kind, name in left:
+            assert re.search(rf"\b{kind}\b.* {re.sub(r'-[0-9]+$', '-NUMBER', name)}\b", notes), (kind, name)
         cluster.helm.install(RELEASE, first, namespace)
     finally:
         wipe(cluster.api, namespace, before)

@@ -113,3 +113,20 @@ def test_unknown_key_is_reported(strict: bool) -> None:
         [source.read_mapping({"pods": {"defaults": {"nodSelector": {"a": "b"}}}}, "v")], strict=strict
     ).findings
     assert (one.code, one.hint) == ("unknown-key", "did you mean pods.defaults.nodeSelector?")
+
+
+@pytest.mark.parametrize("scope", ["defaults", "server"])
+@pytest.mark.parametrize("is_reversed", [False, True])
+def test_init_container_resources_win_over_those_of_all_containers(scope: str, is_reversed: bool) -> None:
+    options = [("initContainerResources", {"limits": {"cpu": "10m"}}), ("resources", {"limits": {"cpu": "2"}})]
+    chart = chartgen.compile({"pods": {scope: dict(reversed(options) if is_reversed else options)}})
+    spec = dict(list_pods(chart))["server"]["spec"]
+    assert spec["initContainers"][0]["resources"] == {"limits": {"cpu": "10m"}}
+    assert spec["containers"][0]["resources"]["limits"]["cpu"] == ("2" if scope == "server" else "100m")
+
+
+def test_init_container_resources_are_validated_like_other_resources() -> None:
+    resources = {"requests": {"cpu": "2"}, "limits": {"cpu": "1"}}
+    with pytest.raises(chartgen.Rejected) as rejected:
+        chartgen.compile({"pods": {"server": {"initContainerResources": resources}}})
+    assert [finding.code for finding in rejected.value.diagnostics] == ["requests-above-limits"]

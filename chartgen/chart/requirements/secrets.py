@@ -59,6 +59,8 @@ class SecretRequirement(NamedTuple):
     path: KeyPath = ()
     # whether it is used only to pull images
     is_pull_secret: bool = False
+    # whether a gossip key or token can be newly generated, because no servers outside the release must know it
+    can_be_new: bool = False
 
     @property
     def is_prerequisite(self) -> bool:
@@ -136,11 +138,7 @@ def _find_uses(
 
 def _trace_to_values(secret: SecretRequirement, values: Mapping[str, Any], facts: Facts) -> SecretRequirement:
     """Add what only the values show: the value that names a Secret, the purpose of each key, and its origin."""
-    paths = [
-        path
-        for path, value in tree.walk_tree(values)
-        if value == secret.name and str(path[-1]).lower().endswith("name") and _can_name_secret(path)
-    ]
+    paths = [path for path in _find_string(values, secret.name, ()) if _can_name_secret(path)]
     mounted = {key.name for key in secret.keys}
     keys: dict[str, KeyPath] = {}
     for path in paths:
@@ -152,12 +150,26 @@ def _trace_to_values(secret: SecretRequirement, values: Mapping[str, Any], facts
                 keys.setdefault(name, section)
     is_copied = facts.federation_secondary and any(section in _FEDERATED_SECTIONS for section in keys.values())
     return secret._replace(
+        can_be_new=facts.server and not facts.federation_secondary,
         owner="primary" if is_copied or mounted & {"serverConfigJSON"} else "user",
         keys=tuple(RequiredKey(name, keys.get(name, ())) for name in sorted({*mounted, *keys})),
         path=next((path for path in paths if path[:-1] in keys.values()), paths[0] if paths else ()),
     )
 
 
+def _find_string(node: Any, text: str, path: KeyPath) -> list[KeyPath]:
+    """Return the path of each occurrence of a string in the values."""
+    paths = []
+    for key, item in node.items() if isinstance(node, dict) else enumerate(node):
+        if item == text:
+            paths.append((*path, key))
+        elif item and isinstance(item, (dict, list)):
+            paths += _find_string(item, text, (*path, key))
+    return paths
+
+
 def _can_name_secret(path: KeyPath) -> bool:
-    """Return whether the name at a path may be that of a Secret or ConfigMap, rather than of a volume or release."""
-    return path[-1] != "name" or (len(path) > 3 and path[-3] not in ("volumes", "volumeMounts", "env"))
+    """Return whether the value at a path may name a Secret or ConfigMap, rather than a volume or the release."""
+    if path[-1] == "name":
+        return len(path) > 3 and path[-3] not in ("volumes", "volumeMounts", "env")
+    return str(path[-1]).endswith(("secretName", "SecretName"))
