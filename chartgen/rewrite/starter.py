@@ -14,9 +14,7 @@ _STARTER_VALUES = """\
 global:
   name: consul
 server:
-  # Each server needs its own node, and a volume from the default StorageClass.
-  # On a single node (kind, minikube, Docker Desktop), use 1.
-  replicas: 3
+  replicas: 3  # each server needs its own node and a volume; on a single node (kind, minikube), use 1
 """
 STARTER_REQUIREMENTS = (
     "needs 3 nodes and a default StorageClass; on a laptop with one node (kind, minikube), set server.replicas to 1"

@@ -1,20 +1,21 @@
 """The kubectl commands that create the Secrets and ConfigMaps that a chart requires."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from shlex import quote
 
 from chartgen.chart.requirements import secrets
 from chartgen.chart.requirements.secrets import RequiredKey, SecretRequirement
+from chartgen.findings import KeyPath
 
 _NEW_TOKEN = r"openssl rand -hex 16 | sed -E 's/(.{8})(.{4})(.{4})(.{4})/\1-\2-\3-\4-/'"
 # the commands that print new content for a key, by the section of the values that names the key
-_GENERATORS = {
+_GENERATORS: Mapping[KeyPath, str] = {
     secrets.GOSSIP_KEY: "openssl rand -base64 32",
     secrets.BOOTSTRAP_TOKEN: _NEW_TOKEN,
     secrets.REPLICATION_TOKEN: _NEW_TOKEN,
 }
 # example names for the files that hold the content
-_FILES = {
+_FILES: Mapping[KeyPath, str] = {
     secrets.GOSSIP_KEY: "gossip.key",
     secrets.BOOTSTRAP_TOKEN: "bootstrap.token",
     secrets.REPLICATION_TOKEN: "replication.token",
