@@ -7,6 +7,7 @@ from typing import Any, NamedTuple
 
 from chartgen import values
 from chartgen.chart import Chart
+from chartgen.chart.requirements import Requirements, derive_requirements
 from chartgen.findings import Finding, KeyPath, Span
 from chartgen.impact.object_diff import get_identity
 from chartgen.manifests import origin
@@ -85,6 +86,11 @@ class Installation:
     def namespaces(self) -> tuple[str, ...]:
         """The release's namespace, followed by the other namespaces that objects are created in."""
         return tuple(filter(None, dict.fromkeys((self.namespace, *map(self.get_namespace, self.objects)))))
+
+    @cached_property
+    def requirements(self) -> Requirements:
+        """What the objects need from the cluster."""
+        return derive_requirements(self.objects, self.values, self.release, self.namespace)
 
     def get_value(self, key: str) -> Any:
         """Return the effective value of a dotted key, or None."""

@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from datetime import UTC, datetime
 from typing import Any, NamedTuple, TypeAlias
 
 KubernetesObject: TypeAlias = Mapping[str, Any]
@@ -66,6 +67,10 @@ class Snapshot:
     # the objects that each query found; large kinds have only the fields that `trimming` keeps
     results: Mapping[Query, tuple[KubernetesObject, ...] | Unreadable] = field(default_factory=dict)
     permissions: Mapping[Permission, bool | Unreadable] = field(default_factory=dict)
+    # how the commands in hints start: kubectl, with the options that select this cluster
+    kubectl: str = "kubectl"
+    # when the cluster was read
+    time: datetime = field(default_factory=lambda: datetime.now(UTC))
 
     def list_objects(self, kind: str, namespace: str = "") -> tuple[KubernetesObject, ...]:
         """Return the objects of a kind in one namespace, or in the whole cluster."""
