@@ -10,6 +10,7 @@ from typing import TypeAlias
 from chartgen.chart import index
 from chartgen.schema import bundled_paths
 from tools import (
+    annotations_page,
     chart_versions,
     crd_expansion,
     diagrams,
@@ -31,6 +32,7 @@ GENERATORS: tuple[Generator, ...] = (
     object_names.generate_files,
     chart_versions.generate_files,
     removed_page.generate_files,
+    annotations_page.generate_files,
     crd_expansion.generate_files,
     rule_pages.generate_files,
     install_time.generate_files,

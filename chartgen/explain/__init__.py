@@ -9,7 +9,7 @@ from typing import Any
 
 from chartgen import bundle, rules, schema, values
 from chartgen.compiler.checks import CheckResult
-from chartgen.explain import affected_objects, origins
+from chartgen.explain import affected_objects, annotations, origins
 from chartgen.explain.lookup import KeySchema, find_key_by_name, split_key_name
 from chartgen.explain.origins import ObjectTrace
 from chartgen.findings import Finding, KeyPath, Rejected, format_path, has_errors
@@ -18,6 +18,7 @@ from chartgen.findings.kinds import OLD_CODES, get_severity
 from chartgen.render.yaml_writer import format_block_yaml
 from chartgen.report.terminal import make_painter
 from chartgen.schema import describe, nodes, removed, suggest
+from chartgen.schema.annotations import PREFIX
 from chartgen.secrets.redact import redact_data
 from chartgen.validation import install_time, unknown_keys
 from chartgen.values import tree
@@ -57,6 +58,8 @@ def explain_as_text(
 
     Raise `Rejected` with suggestions if nothing matches.
     """
+    if key := _resolve_annotation(query, field):
+        return format_markdown(f"# {key}\n\n{annotations.describe_annotation_key(key)}", width, colour)
     subject = _resolve_query(query, checked, field)
     if isinstance(subject, ObjectTrace):
         return origins.format_trace(subject)
@@ -119,6 +122,8 @@ def explain_as_data(query: str, checked: CheckResult, field: str = "") -> dict[s
 
     Raise `Rejected` with suggestions if nothing matches.
     """
+    if key := _resolve_annotation(query, field):
+        return annotations.serialize_annotation_key(key)
     subject = _resolve_query(query, checked, field)
     if isinstance(subject, ObjectTrace):
         return origins.serialize_trace(subject)
@@ -162,6 +167,22 @@ def explain_as_data(query: str, checked: CheckResult, field: str = "") -> dict[s
         value = redact_data(tree.get_value(checked.merged.effective, subject.path), subject.path)
         result |= {"value": value, "setBy": values.describe_origin(subject.path, checked.merged.sources)}
     return result
+
+
+def _resolve_annotation(query: str, field: str) -> str:
+    """Return the full key of the annotation or label that a query names, or "".
+
+    Raise `Rejected` for an unknown key with one of Consul's prefixes.
+    """
+    # a single word is the name of a value
+    if field or not re.search("[-_/]", query) or query in rules.index_finding_kinds():
+        return ""
+    key = annotations.resolve_annotation_key(query)
+    if not key and PREFIX in query:
+        closest = annotations.suggest_annotation_key(query)
+        hint = f"did you mean {closest}?" if closest else "see docs/reference/annotations.md"
+        raise Rejected([Finding("unknown-key", f"unknown annotation {query}", found=query, hint=hint)])
+    return key
 
 
 def _resolve_query(
@@ -313,7 +334,7 @@ def _report_unknown_query(query: str) -> Finding:
     """Return the error for a query that matches no key or finding code, with suggestions."""
     if "-" in query and "." not in query:
         codes = [*rules.index_finding_kinds()]
-        closest = suggest.find_closest_name(query, codes)
+        closest = suggest.find_closest_name(query, codes) or annotations.suggest_annotation_key(query)
         hint = f"did you mean {closest}?" if closest else "`chartgen rules` lists all codes"
         return Finding("unknown-key", f"unknown finding code {query}", found=query, hint=hint)
     if "." not in query and (matches := nodes.find_paths_named(query)):

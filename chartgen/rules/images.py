@@ -194,7 +194,7 @@ def injector_of_newer_release(values: Values, facts: Facts) -> Iterator[RuleFind
         yield RuleFinding(message, (path,), suggest_images(values, [path]))
 
 
-def _is_enterprise_server(values: Values) -> bool | None:
+def is_enterprise_server(values: Values) -> bool | None:
     """Return whether the servers run Consul Enterprise, or None if the image name does not show the edition."""
     image = str(values["server"]["image"] or values["global"]["image"])
     if image_versions.is_enterprise_image(image):
@@ -206,7 +206,7 @@ def _is_enterprise_server(values: Values) -> bool | None:
 @rule("warning")
 def enterprise_setting_with_community_image(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Enterprise features, such as namespaces and admin partitions, require a Consul Enterprise server image."""
-    if not facts.server or _is_enterprise_server(values) is not False:
+    if not facts.server or is_enterprise_server(values) is not False:
         return
     image_path = "server.image" if values["server"]["image"] else "global.image"
     # keep the minor version: changing the edition must not also be an upgrade
@@ -249,7 +249,7 @@ def enterprise_image_without_license(values: Values, facts: Facts) -> Iterator[R
     )
     if (
         facts.server
-        and _is_enterprise_server(values)
+        and is_enterprise_server(values)
         and not has_license
         and "license_path" not in str(values["server"]["extraConfig"])
     ):

@@ -1,0 +1,5 @@
+connectInject:
+  apiGateway:
+    managedGatewayClass:
+      scaling:
+        enabled: true

@@ -1,0 +1,3 @@
+connectInject:
+  k8sDenyNamespaces:
+  - shop

@@ -1,0 +1,21 @@
+apiVersion: v1
+kind: Namespace
+metadata:
+  name: shop
+---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: web
+  namespace: shop
+  labels:
+    app: web
+  annotations:
+    consul.hashicorp.com/connect-inject: "true"
+spec:
+  dnsConfig:
+    searches:
+    - example.com
+  containers:
+  - name: web
+    image: web:1.0

@@ -1,0 +1,12 @@
+apiVersion: v1
+kind: Pod
+metadata:
+  name: web
+  labels:
+    app: web
+  annotations:
+    consul.hashicorp.com/connect-inject: "true"
+spec:
+  containers:
+  - name: consul-dataplane-web
+    image: web:1.0

@@ -1,0 +1,3 @@
+global:
+  openshift:
+    enabled: true

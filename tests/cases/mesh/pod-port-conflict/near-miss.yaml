@@ -1,0 +1,15 @@
+apiVersion: v1
+kind: Pod
+metadata:
+  name: web
+  labels:
+    app: web
+  annotations:
+    consul.hashicorp.com/connect-inject: "true"
+    consul.hashicorp.com/connect-service-upstreams: api:8081
+spec:
+  containers:
+  - name: web
+    image: web:1.0
+    ports:
+    - containerPort: 8080

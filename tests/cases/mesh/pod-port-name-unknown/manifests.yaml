@@ -1,0 +1,19 @@
+apiVersion: v1
+kind: Pod
+metadata:
+  name: web
+  labels:
+    app: web
+  annotations:
+    consul.hashicorp.com/connect-inject: "true"
+    consul.hashicorp.com/transparent-proxy: "true"
+spec:
+  containers:
+  - name: web
+    image: web:1.0
+    readinessProbe:
+      httpGet:
+        port: health
+    ports:
+    - name: http
+      containerPort: 8080

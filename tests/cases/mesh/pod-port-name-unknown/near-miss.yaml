@@ -1,0 +1,18 @@
+apiVersion: v1
+kind: Pod
+metadata:
+  name: web
+  labels:
+    app: web
+  annotations:
+    consul.hashicorp.com/connect-inject: "true"
+spec:
+  containers:
+  - name: web
+    image: web:1.0
+    readinessProbe:
+      httpGet:
+        port: http
+    ports:
+    - name: http
+      containerPort: 8080

@@ -1,0 +1,34 @@
+apiVersion: v1
+kind: Service
+metadata:
+  name: web
+spec:
+  selector:
+    app: web
+  ports:
+  - port: 8080
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: web-public
+  labels:
+    consul.hashicorp.com/service-ignore: "true"
+spec:
+  selector:
+    app: web
+  ports:
+  - port: 8080
+---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: web
+  labels:
+    app: web
+  annotations:
+    consul.hashicorp.com/connect-inject: "true"
+spec:
+  containers:
+  - name: web
+    image: web:1.0

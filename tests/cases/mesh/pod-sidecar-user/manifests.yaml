@@ -1,0 +1,14 @@
+apiVersion: v1
+kind: Pod
+metadata:
+  name: web
+  labels:
+    app: web
+  annotations:
+    consul.hashicorp.com/connect-inject: "true"
+spec:
+  securityContext:
+    runAsUser: 5995
+  containers:
+  - name: web
+    image: web:1.0

@@ -1,0 +1,5 @@
+connectInject:
+  sidecarProxy:
+    resources:
+      requests:
+        cpu: 100m
