@@ -53,6 +53,8 @@ def find_version_pins(snapshot: Snapshot) -> list[VersionPin]:
 def is_passed_by_command(repository: Repository, pin: VersionPin, name: str) -> bool:
     """Return whether a command passes a values file. It may run in the directory of its file, or in any parent."""
     for path in pin.values_paths:
+        if path.rpartition("/")[2] != name.rpartition("/")[2]:
+            continue
         candidates = (repository.resolve(str(parent), path) for parent in PurePosixPath(pin.span.source).parents)
         if next((file for file in candidates if file and repository.is_file(file)), None) == name:
             return True
