@@ -135,6 +135,14 @@ properties:
           items:
             type: string
             minLength: 1
+        manifests: &manifests
+          description: >-
+            Files, directories or globs with the workloads and Consul resources that use this chart's mesh, such as
+            `apps/{cluster}`. `check` validates them against the chart's values, and `diff` lists those that will break.
+          type: [array, "null"]
+          items:
+            type: string
+            minLength: 1
         signKey: &signKey
           description: The key that signs the chart when the chart is pushed. Artifact Hub displays the key.
           type: [object, "null"]
@@ -213,12 +221,21 @@ properties:
       mirror: *mirror
       digests: *digests
       patches: *patches
+      manifests: *manifests
       signKey: *signKey
       baseline: *baseline
       maintainers: *maintainers
       home: *home
       sources: *sources
       icon: *icon
+  manifests:
+    description: >-
+      Files, directories or globs with workloads and Consul resources, in addition to each chart's own `manifests`. A
+      repository without charts can list its manifests here.
+    type: [array, "null"]
+    items:
+      type: string
+      minLength: 1
   format:
     description: The format version of this file. Versions of chartgen that only support older formats reject the file.
     type: integer

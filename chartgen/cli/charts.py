@@ -4,6 +4,7 @@ import sys
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
+from pathlib import Path
 from typing import Any
 
 import click
@@ -26,11 +27,25 @@ from chartgen.target.text import serialize_target
 
 
 def check_and_report_charts(build_file: BuildFile, choice: ChartSelection, output: Output, fail_on: str) -> int:
-    """Check the selected charts, print the findings, and return the exit code."""
+    """Check the selected charts and their manifests, print the findings, and return the exit code."""
     findings, results = check_charts(resolve_charts(build_file, choice, output), output)
-    output.write_check_report(findings)
+    # a change may touch only manifests, so --changed-since does not apply to them
+    builds = [result.build for result in results]
+    if choice.changed_since is not None:
+        builds = [*resolve_charts(build_file, choice._replace(changed_since=None), output).builds]
+    manifests = None
+    if build_file.manifests or any(build.manifests for build in builds):
+        # imported lazily: most projects list no manifests
+        from chartgen.cli.manifest_results import ManifestResults
+
+        manifests = ManifestResults()
+        manifests.add_project(Path(), build_file, builds)
+        findings += manifests.findings
+    output.write_check_report(findings, manifests=manifests.serialize() if manifests else None)
+    if manifests and output.format == "text":
+        manifests.print_summary(output)
     rejected = [result.build.name for result in results if get_exit_code(result.findings, fail_on)]
-    if output.format == "text":
+    if output.format == "text" and build_file.has_charts:
         output.info(format_chart_counts({"valid": len(results) - len(rejected), "rejected": len(rejected)}, rejected))
     return get_exit_code(findings, fail_on)
 

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from functools import partial
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import click
 
@@ -16,13 +16,18 @@ from chartgen.cli.exit_codes import USAGE_ERROR, get_exit_code
 from chartgen.cli.output import Output
 from chartgen.compiler import pipeline
 from chartgen.compiler.options import Options
+from chartgen.discovery.compiled_charts import is_chart_argument
 from chartgen.findings import Finding, Span, flatten_findings
+from chartgen.project import BuildFile
 from chartgen.project.targets import TargetFinder
 from chartgen.report import text
 from chartgen.report.finding import attach_fallback_locations
 from chartgen.report.formats import FORMATS
 from chartgen.values.files import cache_pipes, get_display_name, is_empty_pipe
 from chartgen.values.inputs import LoadedValues, ValuesArguments
+
+if TYPE_CHECKING:
+    from chartgen.cli.manifest_results import ManifestResults
 
 
 def _validate_chart_version(_: click.Context, __: click.Parameter, text: str | None) -> str | None:
@@ -72,19 +77,24 @@ def check(
     skip_others: bool,
     paths: Sequence[str],
 ) -> int:
-    """Validate values: keys, types and conflicts.
+    """Validate values, and the manifests that use the mesh.
 
     Each FILE is checked separately, merged over any -f files. It is a values file, a file that deploys the chart
     (Terraform, Flux, Argo CD, helmfile or kustomize), or the output of `terraform show -json`. Given a directory,
     checks those deployments, the charts in each chartgen.yaml, and every other Consul values file that git does not
     ignore. Exits with 1 if there are errors, and with 2 if there is nothing to check.
 
-    Without values, checks the charts in chartgen.yaml, or only those selected with --chart. A finding in a file that
-    several charts share is reported once.
+    A file or directory with only Kubernetes objects is checked as manifests, against the other inputs' values or a
+    compiled chart. Manifests that a search finds by itself get at most warnings and never fail the command.
+
+    Without arguments, checks the charts and manifests in chartgen.yaml, or only those selected with --chart. A
+    finding in a file that several charts share is reported once.
 
     \b
       chartgen check values.yaml
       chartgen check .
+      chartgen check values.yaml apps/
+      kustomize build apps | chartgen check -f values.yaml -
       chartgen check --chart-version 1.6.3 values.yaml
       terraform show -json plan.out | chartgen check -
       chartgen check -f base.yaml staging.yaml production.yaml
@@ -96,17 +106,23 @@ def check(
     with _write_report_on_failure(output):
         build_file = common.read_build_file(select, ignore)
         fail_level = "never" if exit_zero else fail_on or build_file.fail_on
-        if is_project_run(build_file, inputs, choice, has_paths=bool(paths)):
+        has_arguments = bool(paths) or inputs != ValuesArguments()
+        if is_project_run(build_file, inputs, choice, has_paths=bool(paths)) or (
+            build_file.manifests and not has_arguments
+        ):
             if chart_version is not None:
                 raise click.UsageError("--chart-version requires a values file; it does not apply to chartgen.yaml.")
             # imported lazily: only chartgen.yaml needs the multi-chart code
             from chartgen.cli import charts
 
             return charts.check_and_report_charts(build_file, choice, output, fail_level)
-        if not paths and inputs == ValuesArguments():
+        if not has_arguments:
             raise click.UsageError(
                 "Specify a values file, a directory, or - for standard input; or list charts in chartgen.yaml."
             )
+        if paths and (charts_as_values := [*filter(is_chart_argument, inputs.files)]):
+            paths = (*charts_as_values, *paths)
+            inputs = inputs._replace(files=tuple(file for file in inputs.files if file not in charts_as_values))
         with cache_pipes():
             read_build_file = partial(common.read_build_file, select, ignore)
             subjects = check_paths.resolve_check_subjects(
@@ -114,7 +130,7 @@ def check(
             )
             options = Options(**compiling._asdict(), selection=build_file.selection, chart_version=chart_version)
             findings, finder = [*subjects.findings], TargetFinder(build_file)
-            groups = [inputs._replace(files=(*inputs.files, file)) for file in subjects.files] if paths else [inputs]
+            groups = _list_values_groups(subjects, inputs) if paths else [inputs]
             check_inputs = _choose_file_checker(paths, subjects, output)
             for group in groups:
                 candidates = tuple(finder.inspect_files(group.files))
@@ -122,11 +138,39 @@ def check(
                 is_compiled = any(candidate.consul for candidate in candidates)
                 findings += file_findings if is_compiled else _adapt_hints_to_deployments(file_findings, subjects)
             deployment_findings, entries, unknown_count = _check_deployments(subjects, inputs, options, output)
-    findings += deployment_findings
-    output.write_check_report(findings, entries)
-    if output.format == "text" and (subjects.files or entries or findings or not skip_others):
-        _print_check_summary(findings, subjects, unknown_count, output)
+            manifests = _check_manifests(subjects, paths, inputs, options, build_file)
+    findings += (*deployment_findings, *(manifests.findings if manifests else ()))
+    advisories = manifests.advisories if manifests else ()
+    output.write_check_report((*findings, *advisories), entries, manifests.serialize() if manifests else None)
+    if output.format == "text" and (subjects.files or entries or findings or manifests or not skip_others):
+        if manifests:
+            manifests.print_summary(output)
+        has_values = bool(groups or entries or any(project.builds for project in subjects.projects))
+        _print_check_summary(findings, subjects, unknown_count, output, has_values=has_values or not manifests)
     return USAGE_ERROR if subjects.is_empty else get_exit_code(findings, fail_level)
+
+
+def _list_values_groups(subjects: check_paths.CheckSubjects, inputs: ValuesArguments) -> list[ValuesArguments]:
+    """Return each values file merged over `inputs`, or `inputs` alone if the other arguments are only manifests."""
+    has_other_values = subjects.files or subjects.deployments or subjects.charts
+    if subjects.has_manifests and inputs != ValuesArguments() and not has_other_values:
+        return [inputs]
+    return [inputs._replace(files=(*inputs.files, file)) for file in subjects.files]
+
+
+def _check_manifests(
+    subjects: check_paths.CheckSubjects,
+    paths: Sequence[str],
+    inputs: ValuesArguments,
+    options: Options,
+    build_file: BuildFile,
+) -> "ManifestResults | None":
+    if not subjects.has_manifests:
+        return None
+    # imported lazily: a plain values file has no manifests
+    from chartgen.cli import check_manifests
+
+    return check_manifests.check_subject_manifests(subjects, paths, inputs, options, build_file)
 
 
 def _choose_file_checker(
@@ -211,14 +255,21 @@ def _split_by_subchart(loaded: LoadedValues) -> list[LoadedValues]:
 
 
 def _print_check_summary(
-    findings: Sequence[Finding], subjects: check_paths.CheckSubjects, unknown_count: str, output: Output
+    findings: Sequence[Finding],
+    subjects: check_paths.CheckSubjects,
+    unknown_count: str,
+    output: Output,
+    *,
+    has_values: bool,
 ) -> None:
     """Print how many values were skipped, and that the values are valid or, if possible, a `fix` command."""
     if unknown_count:
         suffix = "" if output.verbose else "; use -v to list them"
         output.info(f"skipped {unknown_count} that cannot be resolved from the repository{suffix}")
     if not findings:
-        output.info("the known values are valid" if unknown_count else "the values are valid")
+        values = ["known values" if unknown_count else "values"] * has_values
+        if valid := " and ".join(values + ["manifests"] * bool(subjects.manifests)):
+            output.info(f"the {valid} are valid")
     elif any(finding.fix for finding in flatten_findings(findings)):
         # imported lazily: only fixable findings need the YAML editor
         from chartgen.cli import edit

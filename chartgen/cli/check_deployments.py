@@ -6,10 +6,16 @@ from dataclasses import replace
 from typing import Any, NamedTuple
 
 from chartgen.cli.output import Output
-from chartgen.compiler.deployments import DeploymentResult, check_deployment, merge_findings, merge_outdated_charts
+from chartgen.compiler.deployments import (
+    DeploymentResult,
+    add_command_line_values,
+    check_deployment,
+    merge_findings,
+    merge_outdated_charts,
+)
 from chartgen.compiler.official.relevance import is_hint_about_building
 from chartgen.compiler.options import Options
-from chartgen.discovery.deployment import Deployment, Layer
+from chartgen.discovery.deployment import Deployment
 from chartgen.findings import Finding
 from chartgen.findings.hints import suggest_command
 from chartgen.report import deployments as report
@@ -44,12 +50,9 @@ def check_and_print_deployments(
 ) -> DeploymentsReport:
     """Check each deployment and print a line about it. Its values override -f files, and --set flags override both."""
     loaded = inputs.load_inputs()
-    below = tuple(Layer(source) for source in loaded.sources if not source.name.startswith("--"))
-    above = tuple(Layer(source) for source in loaded.sources if source.name.startswith("--"))
     results: list[DeploymentResult] = []
     for deployment in deployments:
-        layers, findings = (*below, *deployment.layers, *above), (*loaded.findings, *deployment.findings)
-        result = check_deployment(replace(deployment, layers=layers, findings=findings), options)
+        result = check_deployment(add_command_line_values(deployment, loaded), options)
         output.info(replace_nonprintable(report.describe_deployment(deployment, result.unknown)))
         for unknown in result.unknown:
             output.detail(f"  {replace_nonprintable(report.describe_unknown(unknown))}")

@@ -2,8 +2,8 @@
 
 from collections.abc import Callable, Collection, Sequence
 from contextlib import chdir
-from dataclasses import replace
 from pathlib import Path
+from typing import NamedTuple
 
 from chartgen import project
 from chartgen.cli import values_search
@@ -14,11 +14,36 @@ from chartgen.compiler import selection
 from chartgen.discovery import classify
 from chartgen.findings import Finding, Rejected
 from chartgen.project import BuildFile
-from chartgen.project.file_source import normalize_path
-from chartgen.report.finding import get_report_location, is_file_span
+from chartgen.project.build import Build
+from chartgen.report.finding import relocate_finding
 from chartgen.schema import nodes
 from chartgen.values.files import read_input
 from chartgen.values.inputs import ValuesArguments
+
+
+class Project(NamedTuple):
+    """A chartgen.yaml, and those of its charts that were checked."""
+
+    directory: Path
+    build_file: BuildFile
+    builds: Sequence[Build]
+
+    @property
+    def has_manifests(self) -> bool:
+        return bool(self.build_file.manifests) or any(build.manifests for build in self.builds)
+
+
+class DirectoryResult(NamedTuple):
+    """The result of searching paths and checking their charts."""
+
+    # the values files that remain to be checked individually
+    files: Sequence[str]
+    findings: Sequence[Finding]
+    # whether any chartgen.yaml had charts or errors
+    has_charts: bool
+    projects: Sequence[Project]
+    # the directories that hold manifests instead of values
+    manifest_directories: Sequence[Path]
 
 
 def check_discovered_projects(
@@ -29,17 +54,21 @@ def check_discovered_projects(
     deployments: DeploymentSearch,
     *,
     skip_others: bool,
-) -> tuple[list[str], list[Finding], bool]:
+    manifest_directories: Collection[str],
+) -> DirectoryResult:
     """Search `paths` and check the charts of each chartgen.yaml that is found.
-
-    Return the files that remain to be checked individually, the findings, and whether any charts were checked.
 
     A layer of a chart can be valid alone and invalid with the other layers, or the reverse, so it is checked only as
     part of its charts. That does not apply to files that the user passed explicitly, or if `inputs` supplies other
     layers. The files of `deployments` are checked only as part of those.
     """
     search_result = values_search.find_values_files(
-        paths, output, skip_others=skip_others, include_probable=True, known=deployments.classifications
+        paths,
+        output,
+        skip_others=skip_others,
+        include_probable=True,
+        known=deployments.classifications,
+        manifest_directories=manifest_directories,
     )
     skipped = [*report_unread_files(deployments.deployments)]
     for note in search_result.skipped:
@@ -57,14 +86,16 @@ def check_discovered_projects(
     )
     projects |= {Path() if file.parent.samefile(".") else file.parent: None for file in search_result.build_files}
     layers: set[Path] = set()
+    checked: list[Project] = []
     for directory, wanted in projects.items() if inputs == ValuesArguments() else ():
         with chdir(directory):
-            chart_findings, chart_files = _check_project(read_build_file, wanted, output)
-        findings += [_relocate_finding(finding, directory) for finding in chart_findings]
+            chart_findings, chart_files, found = _check_project(directory, read_build_file, wanted, output)
+        findings += [relocate_finding(finding, directory) for finding in chart_findings]
         layers |= chart_files
+        checked += [found] if found else []
     covered = layers | deployments.own_files
     files = [file for file in search_result.files if file in paths or Path(file).resolve() not in covered]
-    return files, findings, bool(layers)
+    return DirectoryResult(files, findings, bool(layers), checked, search_result.manifest_directories)
 
 
 def _has_consul_evidence(file: Path) -> bool:
@@ -75,18 +106,18 @@ def _has_consul_evidence(file: Path) -> bool:
 
 
 def _check_project(
-    read_build_file: Callable[[], BuildFile], wanted: Collection[Path] | None, output: Output
-) -> tuple[Sequence[Finding], set[Path]]:
+    directory: Path, read_build_file: Callable[[], BuildFile], wanted: Collection[Path] | None, output: Output
+) -> tuple[Sequence[Finding], set[Path], Project | None]:
     """Check the charts of chartgen.yaml that use a file in `wanted`, or all charts if it is None.
 
-    Return the findings and the files that were checked.
+    Call this function in `directory`. Return the findings, the files that were checked, and the project.
     """
     try:
         build_file = read_build_file()
     except Rejected as rejected:
-        return rejected.diagnostics, {Path(project.FILE).resolve()}
+        return rejected.diagnostics, {Path(project.FILE).resolve()}, None
     if not build_file.has_charts:
-        return (), set()
+        return (), set(), Project(directory, build_file, ()) if wanted is None and build_file.manifests else None
     # imported lazily: most directories have no charts
     from chartgen.cli.build_file import resolve_charts
     from chartgen.cli.charts import check_charts
@@ -96,20 +127,7 @@ def _check_project(
         builds = (build for build in charts.builds if any(Path(file).resolve() in wanted for file in build.files))
         charts = charts._replace(builds=tuple(builds))
         if not charts.builds:
-            return (), set()
+            return (), set(), None
     findings, _ = check_charts(charts, output)
     files = {project.FILE, *(file for build in charts.builds for file in build.files)}
-    return findings, {Path(file).resolve() for file in files}
-
-
-def _relocate_finding(finding: Finding, directory: Path) -> Finding:
-    """Prefix the file paths in a finding with `directory`."""
-    if directory == Path():
-        return finding
-    spans = [
-        span._replace(source=normalize_path(str(directory / span.source))) if is_file_span(span) else span
-        for span in finding.spans or (get_report_location(finding),)
-    ]
-    return replace(
-        finding, spans=tuple(spans), parts=tuple(_relocate_finding(part, directory) for part in finding.parts)
-    )
+    return findings, {Path(file).resolve() for file in files}, Project(directory, build_file, charts.builds)

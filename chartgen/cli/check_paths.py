@@ -1,4 +1,4 @@
-"""Decide what `check` checks for its arguments: values files, deployments, or the charts of a `chartgen.yaml`."""
+"""Decide what `check` checks for its arguments: values files, deployments, manifests, or a `chartgen.yaml`."""
 
 from collections.abc import Callable, Sequence
 from pathlib import Path
@@ -6,19 +6,22 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from chartgen.cli.output import Output
 from chartgen.discovery import declarations
+from chartgen.discovery.compiled_charts import is_chart_argument
 from chartgen.findings import Finding, Rejected, Span
 from chartgen.project import FILE, BuildFile
 from chartgen.values import files
 from chartgen.values.inputs import ValuesArguments
 
 if TYPE_CHECKING:
+    from chartgen.cli.check_directories import Project
     from chartgen.cli.deployment_search import DeploymentSearch
+    from chartgen.cli.manifest_paths import DiscoveredManifests
     from chartgen.discovery.deployment import Deployment
     from chartgen.discovery.snapshot import Snapshot
 
 
 class CheckSubjects(NamedTuple):
-    """The values files and deployments that remain to be checked, and the findings so far."""
+    """The values files, deployments and manifests that remain to be checked, and the findings so far."""
 
     files: Sequence[str] = ()
     deployments: Sequence["Deployment"] = ()
@@ -27,6 +30,16 @@ class CheckSubjects(NamedTuple):
     is_empty: bool = False
     # the repositories that were searched
     snapshots: Sequence["Snapshot"] = ()
+    # the files and directories that were passed as manifests
+    manifests: Sequence[str] = ()
+    discovered_manifests: Sequence["DiscoveredManifests"] = ()
+    # the compiled charts that were passed in place of values
+    charts: Sequence[str] = ()
+    projects: Sequence["Project"] = ()
+
+    @property
+    def has_manifests(self) -> bool:
+        return bool(self.manifests or self.discovered_manifests) or any(item.has_manifests for item in self.projects)
 
 
 def resolve_check_subjects(
@@ -37,7 +50,7 @@ def resolve_check_subjects(
     *,
     skip_others: bool,
 ) -> CheckSubjects:
-    """Split `paths` into values files and deployments, and check the charts of any `chartgen.yaml` among them.
+    """Split `paths` into values files, deployments and manifests, and check the charts of any `chartgen.yaml`.
 
     Call this function within `cache_pipes`.
     """
@@ -49,10 +62,10 @@ def resolve_check_subjects(
         for path, content in contents.items()
         if content and not files.is_pipe(path) and (skip_others or declarations.can_declare_deployment(path, content))
     ]
-    if not (directories or plans or declaring or skip_others):
+    if not (directories or plans or declaring or skip_others or any(map(_can_hold_objects, contents.values()))):
         return CheckSubjects(paths)
     # imported lazily: checking a plain values file needs neither a search nor the readers
-    from chartgen.cli import check_directories, deployment_search
+    from chartgen.cli import check_directories, deployment_search, manifest_paths
 
     search = deployment_search.find_deployments([*directories, *declaring])
     for path in plans:
@@ -63,18 +76,50 @@ def resolve_check_subjects(
     for path in declaring:
         if path in handled and Path(path).resolve() not in search.own_files:
             output.info(f"skipped {path}: not part of a release of HashiCorp's Consul chart")
-    remaining, findings, has_charts = [path for path in paths if path not in handled], [*search.findings], False
-    if directories or skip_others:
-        remaining, project_findings, has_charts = check_directories.check_discovered_projects(
-            remaining, inputs, read_build_file, output, search, skip_others=skip_others
+    remaining = [path for path in paths if path not in handled]
+    # a hook passes the changed files of all charts and applications, and most commits touch none of Consul's
+    manifests = (
+        [] if skip_others else manifest_paths.select_manifest_files(path for path in remaining if path in contents)
+    )
+    candidates = (
+        []
+        if skip_others
+        else manifest_paths.select_manifest_directories(
+            directories, search.own_files, has_other_inputs=len(paths) > 1 or inputs != ValuesArguments()
         )
-        findings += project_findings
-    # a hook passes the files of all charts, and most commits touch none of Consul's
+    )
+    charts = [*filter(is_chart_argument, remaining)] if manifests or candidates else []
+    other_paths = {*manifests, *charts}
+    remaining = [path for path in remaining if path not in other_paths]
+    subjects = CheckSubjects(
+        remaining, search.deployments, search.findings, snapshots=search.snapshots, manifests=manifests, charts=charts
+    )
+    has_charts = False
+    if directories or skip_others:
+        result = check_directories.check_discovered_projects(
+            remaining, inputs, read_build_file, output, search, skip_others=skip_others, manifest_directories=candidates
+        )
+        searched = [path for path in directories if Path(path) not in result.manifest_directories]
+        repositories = (snapshot.repository for snapshot in search.snapshots)
+        has_charts = result.has_charts
+        subjects = subjects._replace(
+            files=result.files,
+            findings=(*search.findings, *result.findings),
+            manifests=(*manifests, *map(str, result.manifest_directories)),
+            discovered_manifests=manifest_paths.discover_manifests(repositories, searched),
+            projects=result.projects,
+        )
     is_hook = skip_others and not directories
-    is_empty = not (remaining or has_charts or search.deployments or is_hook)
-    if is_empty and all(finding.code != "nothing-checked" for finding in findings):
-        findings.append(_report_nothing_checked(paths, search, is_search=bool(directories)))
-    return CheckSubjects(remaining, search.deployments, findings, is_empty, search.snapshots)
+    if subjects.files or subjects.deployments or subjects.has_manifests or has_charts or is_hook:
+        return subjects
+    if all(finding.code != "nothing-checked" for finding in subjects.findings):
+        nothing = _report_nothing_checked(paths, search, is_search=bool(directories))
+        subjects = subjects._replace(findings=(*subjects.findings, nothing))
+    return subjects._replace(is_empty=True)
+
+
+def _can_hold_objects(content: bytes) -> bool:
+    return declarations.can_hold_objects(content.decode(files.detect_encoding(content), errors="replace"))
 
 
 def _read_file_or_empty(path: str) -> bytes:

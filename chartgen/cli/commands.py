@@ -27,7 +27,7 @@ class LazyCommand(NamedTuple):
 _SECTIONS = {
     "Write values": {
         "init": LazyCommand("init:init", "Create a values file"),
-        "check": LazyCommand("check:check", "Validate values"),
+        "check": LazyCommand("check:check", "Validate values and mesh manifests"),
         "fix": LazyCommand("edit:fix", "Fix mistakes in values files"),
         "tidy": LazyCommand("edit:tidy", "Remove values that match the defaults"),
         "migrate": LazyCommand("edit:migrate", "Update values written for an older chart version"),

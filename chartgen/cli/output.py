@@ -76,10 +76,15 @@ class Output(NamedTuple):
         elif findings or self.file is not None:
             self.write(self._format_findings(findings, None if self.file else sys.stdout))
 
-    def write_check_report(self, findings: Sequence[Finding], deployments: Sequence[Mapping[str, Any]] = ()) -> None:
-        """Write the findings of `check`. JSON output also lists the deployments."""
+    def write_check_report(
+        self,
+        findings: Sequence[Finding],
+        deployments: Sequence[Mapping[str, Any]] = (),
+        manifests: Mapping[str, Any] | None = None,
+    ) -> None:
+        """Write the findings of `check`. JSON output also lists the deployments and summarizes any manifests."""
         if self.format == "json":
-            self.write_json(findings, deployments=deployments)
+            self.write_json(findings, deployments=deployments, **({"manifests": manifests} if manifests else {}))
         else:
             self.write_findings(findings)
 

@@ -29,6 +29,8 @@ class SearchResult(NamedTuple):
     skipped: Sequence[Finding] = ()
     # the chartgen.yaml files that were found
     build_files: Sequence[Path] = ()
+    # the directories that hold manifests instead of values
+    manifest_directories: Sequence[Path] = ()
 
 
 class _SearchOptions(NamedTuple):
@@ -47,12 +49,14 @@ def find_values_files(
     skip_others: bool = False,
     include_probable: bool = False,
     known: Mapping[Path, FileClassification] | None = None,
+    manifest_directories: Collection[str] = (),
 ) -> SearchResult:
     """Expand `paths` into values files, searching directories. Also return skipped files and build files.
 
     `for_writing` skips discovered symlinks, which may point anywhere. `skip_others` also filters the files that are
     passed directly. `include_probable` includes likely Consul values files, and leaves reporting skipped files to the
-    caller. `known` classifies files by resolved path, unless a chartgen.yaml lists them.
+    caller. `known` classifies files by resolved path, unless a chartgen.yaml lists them. Those of
+    `manifest_directories` that hold no values are returned instead of being summarized.
     """
     results: list[SearchResult] = []
     options = _SearchOptions(for_writing, include_probable, known or {})
@@ -66,11 +70,12 @@ def find_values_files(
         elif is_compiled_chart(Path(path)):
             output.info(f"skipped {path}: a compiled chart")
         else:
-            results.append(_search_directory(Path(path), output, options))
+            results.append(_search_directory(Path(path), output, options, has_manifests=path in manifest_directories))
     return SearchResult(
         [file for result in results for file in result.files],
         [note for result in results for note in result.skipped],
         [file for result in results for file in result.build_files],
+        [directory for result in results for directory in result.manifest_directories],
     )
 
 
@@ -105,7 +110,7 @@ def _report_skipped_file(file: Path, reason: str) -> Finding:
     return Finding("file-skipped", f"{name} was not checked: {reason}", spans=(Span(name, 0, 0),), hint=hint)
 
 
-def _search_directory(directory: Path, output: Output, options: _SearchOptions) -> SearchResult:
+def _search_directory(directory: Path, output: Output, options: _SearchOptions, *, has_manifests: bool) -> SearchResult:
     """Find the Consul values files and chartgen.yaml files under a directory, and print a summary."""
     owners = _classify_files(directory, options)
     verdicts = {ownership.verdict for ownership in owners.values()}
@@ -118,6 +123,9 @@ def _search_directory(directory: Path, output: Output, options: _SearchOptions) 
     consul_files = [file.as_posix() for file, ownership in owners.items() if ownership.verdict == "ours"]
     uncertain = [file for file, ownership in owners.items() if ownership.verdict == "uncertain"]
     skipped = [file for file, ownership in owners.items() if ownership.verdict in ("other", "none")]
+    build_files = [file for file in owners if file.name == project.FILE]
+    if has_manifests and not consul_files and not build_files:
+        return SearchResult(manifest_directories=[directory])
     for file in skipped:
         output.detail(f"skipped {file.as_posix()}: {owners[file].reason}")
     if uncertain and not options.include_probable:
@@ -128,7 +136,7 @@ def _search_directory(directory: Path, output: Output, options: _SearchOptions) 
     suffix = "" if output.verbose or not skipped else "; use -v to list them"
     output.info(f"{directory}: {len(consul_files)} values {noun}, skipped {len(skipped)} {others}{suffix}")
     notes = [_report_skipped_file(file, owners[file].reason) for file in uncertain]
-    return SearchResult(consul_files, notes, [file for file in owners if file.name == project.FILE])
+    return SearchResult(consul_files, notes, build_files)
 
 
 def _classify_files(directory: Path, options: _SearchOptions) -> dict[Path, FileClassification]:

@@ -33,12 +33,7 @@ def check_deployment(deployment: Deployment, options: Options) -> DeploymentResu
     layers = _replace_conflicting_layers(deployment.layers)
     unknown = unknown_values.collect_unknown_values(layers)
     unknown_paths = frozenset(value.path for value in unknown)
-    sources = [layer.source for layer in layers]
-    sources += unknown_values.build_null_sources(layers, values.merge_sources(sources))
-    read_findings = (*deployment.findings, *(finding for layer in layers for finding in layer.findings))
-    checked = pipeline.run_pipeline(
-        LoadedValues(tuple(sources), read_findings, unknown_paths), _add_deployment_target(options, deployment)
-    )
+    checked = pipeline.run_pipeline(*load_deployment(deployment, options))
     findings = [
         _add_fallback_location(_adapt_to_deployment(finding), deployment)
         for finding in unknown_values.select_certain_findings(checked, unknown_paths)
@@ -54,6 +49,24 @@ def _adapt_to_deployment(finding: Finding) -> Finding:
         key = format_path(finding.path)
         return replace(finding, hint=f"the Consul chart ignores {key}; move the values under it to the top level")
     return adapt_caveat_to_deployment(finding)
+
+
+def add_command_line_values(deployment: Deployment, loaded: LoadedValues) -> Deployment:
+    """Return a deployment whose values override the -f files in `loaded`, while --set flags override both."""
+    below = tuple(Layer(source) for source in loaded.sources if not source.name.startswith("--"))
+    above = tuple(Layer(source) for source in loaded.sources if source.name.startswith("--"))
+    layers, findings = (*below, *deployment.layers, *above), (*loaded.findings, *deployment.findings)
+    return replace(deployment, layers=layers, findings=findings)
+
+
+def load_deployment(deployment: Deployment, options: Options) -> tuple[LoadedValues, Options]:
+    """Return a deployment's values, and `options` with its target and chart version."""
+    layers = _replace_conflicting_layers(deployment.layers)
+    unknown_paths = frozenset(value.path for value in unknown_values.collect_unknown_values(layers))
+    sources = [layer.source for layer in layers]
+    sources += unknown_values.build_null_sources(layers, values.merge_sources(sources))
+    read_findings = (*deployment.findings, *(finding for layer in layers for finding in layer.findings))
+    return LoadedValues(tuple(sources), read_findings, unknown_paths), _add_deployment_target(options, deployment)
 
 
 def _add_fallback_location(finding: Finding, deployment: Deployment) -> Finding:

@@ -13,3 +13,8 @@ def is_compiled_chart(directory: Path) -> bool:
     """Return whether a directory contains a chart that chartgen compiled."""
     file = directory / "Chart.yaml"
     return file.is_file() and is_compiled_by_chartgen(file.read_text(encoding="utf-8", errors="replace"))
+
+
+def is_chart_argument(path: str) -> bool:
+    """Return whether a path is a chart archive or the directory of a compiled chart."""
+    return path.endswith((".tgz", ".tar.gz")) or (path != "" and is_compiled_chart(Path(path)))

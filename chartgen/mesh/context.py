@@ -23,6 +23,8 @@ class Installation(NamedTuple):
     # the values that are invalid or unknown
     unknown_paths: Collection[KeyPath] = ()
     target: Target = resolve_target()
+    # false for a version of the official chart that the checks were not written for; they then yield only warnings
+    is_supported: bool = True
 
     @classmethod
     def from_sources(cls, sources: Sequence[Source], target: Target) -> "Installation":

@@ -6,6 +6,7 @@ from functools import lru_cache
 from typing import Any, NamedTuple
 
 from chartgen.findings import Finding, KeyPath, Rejected, Span, has_errors
+from chartgen.secrets.findings import redact_findings
 from chartgen.values import tree
 from chartgen.values.yaml_reader import YamlReader
 from chartgen.values.yaml_text import YamlText
@@ -14,6 +15,8 @@ from chartgen.values.yaml_text import YamlText
 _ACCEPTED_BY_KUBECTL = ("duplicate-key", "bad-tag")
 # the output of `kubectl get -o yaml` is one document
 _MAX_VALUES = 2_000_000
+# a longer line, as in minified JSON, may hold other objects and their secrets
+_MAX_SHOWN_LINE = 1000
 
 
 class ParsedDocument(NamedTuple):
@@ -50,7 +53,11 @@ class Document:
 
     def shift_span(self, span: Span) -> Span:
         """Convert a location in the document to a location in its file."""
-        return span._replace(line=span.line + self.line_offset) if span.line else span
+        text = span.text if len(span.text) <= _MAX_SHOWN_LINE else ""
+        return span._replace(line=span.line + self.line_offset, text=text) if span.line else span
+
+    def shift_finding(self, finding: Finding) -> Finding:
+        return replace(finding, spans=tuple(map(self.shift_span, finding.spans)))
 
 
 @lru_cache(maxsize=16)
@@ -64,9 +71,5 @@ def _parse_document(document: Document) -> ParsedDocument:
             raise Rejected(reader.findings)
     except Rejected as rejected:
         errors = (finding for finding in rejected.diagnostics if finding.severity == "error")
-        raise Rejected([_shift_finding(error, document) for error in errors]) from None
+        raise Rejected(redact_findings([*map(document.shift_finding, errors)], [document.text])) from None
     return ParsedDocument(data, reader.spans, reader.value_spans)
-
-
-def _shift_finding(finding: Finding, document: Document) -> Finding:
-    return replace(finding, spans=tuple(map(document.shift_span, finding.spans)))

@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
+from chartgen.discovery.installers import INSTALLER_KINDS
 from chartgen.findings import KeyPath, Span
 from chartgen.kubernetes.accessors import as_map, get_map
 from chartgen.mesh.documents import Document
@@ -28,7 +29,19 @@ _POD_TEMPLATES: Mapping[tuple[str, str], KeyPath] = {
 class MeshObject:
     """A Kubernetes object from a manifest or a cluster. Its data is not validated: any field may have any type."""
 
-    __slots__ = ("data", "document", "group", "kind", "name", "namespace", "pod_path", "root")
+    __slots__ = (
+        "data",
+        "document",
+        "group",
+        "is_incomplete",
+        "kind",
+        "name",
+        "namespace",
+        "patches",
+        "pod_path",
+        "root",
+        "written",
+    )
 
     def __init__(self, data: Mapping[str, Any], document: Document | None = None, root: KeyPath = ()) -> None:
         metadata = get_map(data, "metadata")
@@ -45,6 +58,26 @@ class MeshObject:
         self.namespace = str(metadata["namespace"]) if metadata.get("namespace") else None
         # the path of the pod template, which has `metadata` and `spec`: () for a Pod, None unless this is a workload
         self.pod_path = _POD_TEMPLATES.get((self.group, self.kind))
+        # the object as its manifest has it, if kustomize changes it
+        self.written: MeshObject | None = None
+        # the strategic merge patches that were applied, in order
+        self.patches: tuple[Document, ...] = ()
+        # whether kustomize changes the object in further, unknown ways
+        self.is_incomplete = False
+
+    def derive(
+        self, data: Mapping[str, Any], patch: Document | None = None, *, is_incomplete: bool = False
+    ) -> "MeshObject":
+        """Return the object as kustomize changes it."""
+        derived = MeshObject(data, self.document, self.root)
+        derived.written, derived.is_incomplete = self.written or self, self.is_incomplete or is_incomplete
+        derived.patches = (*self.patches, patch) if patch else self.patches
+        return derived
+
+    @property
+    def is_installer(self) -> bool:
+        """Whether the object tells a deployment tool what to install, as a HelmRelease does."""
+        return self.kind in INSTALLER_KINDS
 
     def __str__(self) -> str:
         return f"{self.kind}/{self.name}"
@@ -71,6 +104,9 @@ class MeshObject:
         """Return the location of the key or value at a path. The location of a live object is its name."""
         if self.document is None:
             return Span(f"{self.namespace}/{self}" if self.namespace else str(self), 0, 0)
+        for patch in reversed(self.patches):
+            if path in patch.parse().spans and tree.get_value(patch.parse().data, path) == self.get(*path):
+                return patch.locate(path, at_value=at_value)
         return self.document.locate((*self.root, *path), at_value=at_value)
 
 

@@ -2,39 +2,74 @@
 
 import re
 from collections.abc import Iterator
+from contextlib import suppress
 from itertools import pairwise
 from typing import Any, NamedTuple
 
+from chartgen.discovery import declarations
 from chartgen.findings import Finding, KeyPath, Rejected
 from chartgen.mesh.documents import Document
 from chartgen.mesh.objects import MeshObject
 
 _DOCUMENT_START = re.compile(r"^---(?=\s|$)", re.MULTILINE)
+# kubectl also reads JSON objects that follow each other, as jq prints them
+_JSON_DOCUMENT_START = re.compile(r"(?<=\}\n)\{")
+# Vault's annotations hold Go templates too, so braces alone make a template only of a file that is not valid YAML
+_HELM_EXPRESSION = re.compile(r"""\{\{[^{}\n]*(?:\.(?:Values|Release|Chart)\b|\b(?:include|template) ")""")
+_TEMPLATE_SYNTAX = re.compile(r"\{\{|\{%|[$%]\{|<%")
 
 
 class ManifestFile(NamedTuple):
     """The content of a manifest file."""
 
     name: str
-    objects: tuple[MeshObject, ...]
+    objects: tuple[MeshObject, ...] = ()
     # the errors of the documents that could not be parsed
     findings: tuple[Finding, ...] = ()
+    # the valid documents, including those without an object
+    documents: tuple[Document, ...] = ()
+    # whether the file must be rendered first, as by Helm; it then has no objects
+    is_template: bool = False
 
 
 def read_manifests(name: str, text: str) -> ManifestFile:
     """Parse each document on its own, so that an invalid document does not hide the others."""
+    if _HELM_EXPRESSION.search(text):
+        return ManifestFile(name, is_template=True)
     objects: list[MeshObject] = []
     findings: list[Finding] = []
+    documents: list[Document] = []
     for document in _split_documents(name, text):
         try:
             objects += _iter_objects(document.parse().data, document, ())
+            documents.append(document)
         except Rejected as rejected:
+            if _TEMPLATE_SYNTAX.search(document.text):
+                return ManifestFile(name, is_template=True)
             findings += rejected.diagnostics
-    return ManifestFile(name, tuple(objects), tuple(findings))
+    return ManifestFile(name, tuple(objects), tuple(findings), tuple(documents))
+
+
+def has_objects(text: str) -> bool:
+    """Return whether a text holds Kubernetes objects, even if it is a template or has syntax errors."""
+    if not declarations.can_hold_objects(text):
+        return False
+    is_json = text.lstrip("\ufeff \r\n").startswith(('{"', "{\n", "{\r", "{ "))
+    # JSON values may have the keys of an object at any depth
+    return (not is_json and declarations.has_object_keys(text)) or any(iter_valid_objects(text))
+
+
+def iter_valid_objects(text: str) -> Iterator[MeshObject]:
+    """Yield the objects of the documents that can be parsed, parsing only as many documents as needed."""
+    for document in _split_documents("", text):
+        with suppress(Rejected):
+            yield from _iter_objects(document.parse().data, document, ())
 
 
 def _split_documents(name: str, text: str) -> Iterator[Document]:
-    starts = (match.start() for match in _DOCUMENT_START.finditer(text))
+    text = text.removeprefix("\ufeff").replace("\r\n", "\n")
+    separator = _JSON_DOCUMENT_START if text.startswith("{") and "\n---" not in text else _DOCUMENT_START
+    starts = (match.start() for match in separator.finditer(text))
     line_offset = 0
     for start, end in pairwise(dict.fromkeys((0, *starts, len(text)))):
         yield Document(name, text[start:end], line_offset)
@@ -43,7 +78,7 @@ def _split_documents(name: str, text: str) -> Iterator[Document]:
 
 def _iter_objects(data: Any, document: Document, root: KeyPath) -> Iterator[MeshObject]:
     """Yield an object, or the items of a List object."""
-    if not isinstance(data, dict) or not isinstance(data.get("kind"), str):
+    if not isinstance(data, dict) or not isinstance(data.get("kind"), str) or "apiVersion" not in data:
         return
     if data["kind"].endswith("List") and isinstance(data.get("items"), list):
         for index, item in enumerate(data["items"]):

@@ -1,6 +1,8 @@
 """Run all checks on a set of objects, and convert their problems to findings."""
 
-from collections.abc import Iterator
+import posixpath
+import re
+from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from chartgen.findings import Finding, Fix, Weight
@@ -13,6 +15,8 @@ from chartgen.values.access_tracking import InvalidValueError
 
 # the kinds that affect a workload only from its own namespace
 _NAMESPACE_LOCAL_KINDS = ("Service", "ServiceAccount", "Secret")
+# text that envsubst, Flux, a template engine or SOPS replaces before the manifest is applied
+_PLACEHOLDER = re.compile(r"\$\{|\$\([A-Z]|\{\{|<[A-Za-z][\w -]*>|\bENC\[")
 
 
 class ObjectFinding(NamedTuple):
@@ -33,16 +37,38 @@ class MeshResult(NamedTuple):
 def check_text(text: str, installation: Installation, name: str = "manifests.yaml") -> list[Finding]:
     """Return the syntax errors and the findings of the manifests in one text."""
     file = read_manifests(name, text)
-    return [*file.findings, *(finding for _, finding in check_objects(ObjectSet(file.objects), installation).findings)]
+    return [*file.findings, *(entry.finding for entry in check_objects(ObjectSet(file.objects), installation).findings)]
 
 
-def check_objects(objects: ObjectSet, installation: Installation) -> MeshResult:
-    """Run each check on each object that it applies to. The findings are neither filtered nor redacted."""
+def check_groups(groups: Sequence[Sequence[MeshObject]], installation: Installation) -> MeshResult:
+    """Check each group of objects on its own.
+
+    What one group lacks may be in another, so a warning is kept only if it also holds with the objects of all groups.
+    """
+    results = [check_objects(ObjectSet(group), installation) for group in groups]
+    findings = [entry for result in results for entry in result.findings]
+    if len(groups) > 1 and (doubted := {entry.object: None for entry in findings if entry.finding.severity != "error"}):
+        everything = ObjectSet(object_ for group in groups for object_ in group)
+        confirmed = {
+            (object_, finding.code) for object_, finding in check_objects(everything, installation, doubted).findings
+        }
+        findings = [
+            entry
+            for entry in findings
+            if entry.finding.severity == "error" or (entry.object, entry.finding.code) in confirmed
+        ]
+    return MeshResult(tuple(findings), frozenset(code for result in results for code in result.skipped))
+
+
+def check_objects(
+    objects: ObjectSet, installation: Installation, subjects: Iterable[MeshObject] | None = None
+) -> MeshResult:
+    """Run the checks on all objects, or only on `subjects`. The findings are neither filtered nor redacted."""
     run = _Run(objects, installation)
     checks_by_kind: dict[tuple[str, str], list[Check]] = {}
     findings: list[ObjectFinding] = []
     with installation.target.use_consul():
-        for object_ in objects:
+        for object_ in objects if subjects is None else subjects:
             kind = (object_.group, object_.kind)
             if kind not in checks_by_kind:
                 checks_by_kind[kind] = [check for check in index_checks().values() if check.applies_to(object_)]
@@ -83,15 +109,38 @@ class _Run:
             problems.extend(check.function(object_, self._contexts[version]))
         except InvalidValueError:
             self.skipped.add(check.code)
-        return problems
+        return [problem for problem in problems if not _has_placeholder(object_, problem)]
 
     def _choose_weight(self, check: Check, object_: MeshObject, problem: Problem) -> Weight:
-        may_be_elsewhere = any(
-            other.kind in _NAMESPACE_LOCAL_KINDS and other.namespace != object_.namespace
-            for other, _ in problem.related
+        """Return the check's weight if the problem is certain, and otherwise that of a warning."""
+        is_doubtful = (
+            problem.is_uncertain
+            or (problem.is_from_absence and not self.objects.is_complete)
+            or not self.installation.is_supported
+            or object_.is_incomplete
+            or any(other.is_incomplete or _can_be_unrelated(object_, other) for other, _ in problem.related)
         )
-        may_exist = problem.is_from_absence and not self.objects.is_complete
-        return "unwise" if problem.is_uncertain or may_be_elsewhere or may_exist else check.weight
+        return "unwise" if is_doubtful else check.weight
+
+
+def _can_be_unrelated(object_: MeshObject, other: MeshObject) -> bool:
+    """Return whether two objects may end up in different namespaces or clusters, where they do not affect each other."""
+    if other.kind in _NAMESPACE_LOCAL_KINDS and other.namespace != object_.namespace:
+        return True
+    if other.kind != object_.kind or other.document is None or object_.document is None:
+        return False
+    # equal resources in two directories are often meant for two clusters
+    is_equivalent = other.name == object_.name or other.get("spec", "destination") is not None
+    return is_equivalent and posixpath.dirname(other.document.name) != posixpath.dirname(object_.document.name)
+
+
+def _has_placeholder(object_: MeshObject, problem: Problem) -> bool:
+    """Return whether a problem is about text in a manifest that is replaced before the manifest is applied."""
+    if object_.document is None:
+        return False
+    values = (other.get(*path) for other, path in ((object_, problem.path), *problem.related))
+    texts = (problem.message, problem.found, *(value for value in values if isinstance(value, str)))
+    return any(map(_PLACEHOLDER.search, texts))
 
 
 def _make_finding(code: str, weight: Weight, object_: MeshObject, problem: Problem) -> Finding:
@@ -108,7 +157,7 @@ def _make_finding(code: str, weight: Weight, object_: MeshObject, problem: Probl
         found=problem.found,
         expected=problem.expected,
         hint=problem.hint,
-        fix=_move_fix_to_document(problem.fix, object_) if problem.fix else None,
+        fix=_move_fix_to_document(problem.fix, object_) if problem.fix and not object_.patches else None,
     )
 
 

@@ -28,6 +28,11 @@ class BuildFile(NamedTuple):
         """Whether the file lists any charts."""
         return bool(self.source.data.get("charts"))
 
+    @property
+    def manifests(self) -> tuple[str, ...]:
+        """The paths of the manifests that belong to all charts."""
+        return tuple(self.source.data.get("manifests") or ())
+
 
 def has_build_file() -> bool:
     """Return whether the current directory has a build file."""

@@ -55,6 +55,7 @@ class Build(NamedTuple):
     mirror: str | None = None
     digests: str | None = None
     patches: tuple[str, ...] = ()
+    manifests: tuple[str, ...] = ()
     sign_key: Mapping[str, str] | None = None
     baseline: str | None = None
     maintainers: tuple[Mapping[str, str], ...] = ()

@@ -1,5 +1,6 @@
 """Helpers that report formats share: sorting findings, one-line summaries and file locations."""
 
+import posixpath
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from pathlib import Path
@@ -96,3 +97,16 @@ def make_relative_path(source: str) -> str:
     if path.is_absolute() and path.is_relative_to(Path.cwd()):
         path = path.relative_to(Path.cwd())
     return path.as_posix()
+
+
+def relocate_finding(finding: Finding, directory: Path) -> Finding:
+    """Prefix the file paths in a finding with `directory`."""
+    if directory == Path():
+        return finding
+    spans = [
+        span._replace(source=posixpath.normpath((directory / span.source).as_posix())) if is_file_span(span) else span
+        for span in finding.spans or (get_report_location(finding),)
+    ]
+    return replace(
+        finding, spans=tuple(spans), parts=tuple(relocate_finding(part, directory) for part in finding.parts)
+    )

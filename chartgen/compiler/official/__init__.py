@@ -5,13 +5,14 @@ The normal stages check those values over the pinned chart's defaults. `relevanc
 to the pinned chart, and `notes` and `upgrades` report on the version itself.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import Any
 
 from chartgen import schema, values
 from chartgen.compiler.checks import CheckResult
 from chartgen.compiler.official import keys, notes, relevance, upgrades
 from chartgen.compiler.options import Options
+from chartgen.findings import Finding
 from chartgen.schema import chart_pin, chart_versions, consul_versions
 from chartgen.schema.chart_pin import ChartPin
 from chartgen.values import MergedValues, merging, tree
@@ -24,9 +25,8 @@ def check_pinned_values(
     """Check values against the official chart version `options.chart_version`, without building a chart."""
     pin = chart_pin.resolve_pin(options.chart_version or "")
     user = values.merge_sources(loaded.sources)
+    merged, key_findings = merge_pinned_values(loaded, pin)
     with consul_versions.use_consul_version(pin.nearest_supported.name, explicit=False):
-        described, key_findings = keys.check_pinned_keys(user, loaded.sources, pin)
-        merged = MergedValues(loaded.sources, described, merging.apply_defaults(described, _load_pinned_defaults(pin)))
         checked = run_stages(merged, loaded, options)
         findings = relevance.select_relevant_findings(checked.findings, user, pin, read_errors=loaded.findings)
     if all(finding.about != "other file" for finding in findings):
@@ -37,6 +37,14 @@ def check_pinned_values(
     # errors that became warnings can now be ignored, and secrets must be redacted in all values
     expanded = checked.expanded._replace(user=merging.merge_layers(user, checked.expanded.user))
     return checked._replace(findings=checked.filter_findings(findings), expanded=expanded, chart=None)
+
+
+def merge_pinned_values(loaded: LoadedValues, pin: ChartPin) -> tuple[MergedValues, Sequence[Finding]]:
+    """Merge the values that the schema describes over the pinned chart's defaults. Also return findings about keys."""
+    with consul_versions.use_consul_version(pin.nearest_supported.name, explicit=False):
+        described, key_findings = keys.check_pinned_keys(values.merge_sources(loaded.sources), loaded.sources, pin)
+        effective = merging.apply_defaults(described, _load_pinned_defaults(pin))
+    return MergedValues(loaded.sources, described, effective), key_findings
 
 
 def _load_pinned_defaults(pin: ChartPin) -> dict[str, Any]:

@@ -6,6 +6,7 @@ from dataclasses import replace
 from itertools import takewhile
 from pathlib import PurePosixPath
 
+from chartgen.discovery.declarations import KUSTOMIZATION_NAMES
 from chartgen.discovery.documents import parse_documents
 from chartgen.discovery.gitops.kubernetes_objects import KubernetesObject, ManifestReader
 from chartgen.discovery.gitops.patches import apply_json_patch, merge_nodes, set_field
@@ -13,7 +14,6 @@ from chartgen.discovery.repository import Repository, get_directory
 from chartgen.discovery.segments import Segment, TextFile
 from chartgen.discovery.yaml_nodes import YamlCursor, get_first_nonempty_node, read_node, read_segments
 
-KUSTOMIZATION_NAMES = ("kustomization.yaml", "kustomization.yml", "Kustomization")
 _GENERATORS = {"configMapGenerator": "ConfigMap", "secretGenerator": "Secret"}
 
 Objects = list[KubernetesObject]

@@ -1,0 +1,83 @@
+"""The part of `check` that checks manifests against the values of the run."""
+
+from collections.abc import Iterator, Sequence
+from contextlib import chdir
+from pathlib import Path
+
+from chartgen.cli.build_file import apply_command_line_options
+from chartgen.cli.check_paths import CheckSubjects
+from chartgen.cli.manifest_results import ManifestResults
+from chartgen.compiler import deployments, installations, mesh_findings
+from chartgen.compiler.options import Options
+from chartgen.discovery import parent_values
+from chartgen.findings import Finding, apply_strictness
+from chartgen.mesh import files as manifest_files
+from chartgen.mesh.context import Installation
+from chartgen.mesh.loader import ManifestSet, load_manifests
+from chartgen.project import BuildFile
+from chartgen.project import manifests as project_manifests
+from chartgen.project.entries import expand_charts
+from chartgen.project.targets import TargetFinder
+from chartgen.values.inputs import ValuesArguments
+
+
+def check_subject_manifests(
+    subjects: CheckSubjects, paths: Sequence[str], inputs: ValuesArguments, options: Options, build_file: BuildFile
+) -> ManifestResults:
+    """Check the manifests that were passed, listed in a chartgen.yaml or discovered."""
+    results = ManifestResults()
+    for project in subjects.projects:
+        results.add_project(*project)
+    if not subjects.manifests and not subjects.discovered_manifests:
+        return results
+    against = _choose_installations(subjects, paths, inputs, options, build_file)
+    if subjects.manifests:
+        manifests = manifest_files.load_paths(subjects.manifests)
+        findings = apply_strictness(results.add(manifests, against, options.selection), strict=options.strict)
+        results.findings += findings or _report_only_templates(manifests)
+    for repository, names in subjects.discovered_manifests:
+        unchecked = [
+            name for name in names if not results.object_counts or Path(name).resolve() not in results.object_counts
+        ]
+        manifests = load_manifests(unchecked, repository.read_text, only_mesh=True)
+        shared = [installations.intersect_installations(against)]
+        results.advisories += map(mesh_findings.downgrade_to_warning, results.add(manifests, shared, options.selection))
+    return results
+
+
+def _choose_installations(
+    subjects: CheckSubjects, paths: Sequence[str], inputs: ValuesArguments, options: Options, build_file: BuildFile
+) -> list[Installation]:
+    """Return each installation that the user passed; or else what those in the searched directories agree on."""
+    finder = TargetFinder(build_file)
+
+    def load_values(arguments: ValuesArguments) -> Iterator[Installation]:
+        with_target = options.with_target_candidates(*finder.inspect_files(arguments.files))
+        for part in parent_values.split_by_subchart(arguments.load_inputs()):
+            yield installations.load_installation(part, with_target)
+
+    passed = [installations.load_chart_installation(chart, inputs) for chart in subjects.charts]
+    discovered: list[Installation] = []
+    for file in subjects.files:
+        loaded = load_values(inputs._replace(files=(*inputs.files, file)))
+        (passed if file in paths else discovered).extend(loaded)
+    for deployment in subjects.deployments:
+        layered = deployments.add_command_line_values(deployment, inputs.load_inputs())
+        discovered.append(installations.load_installation(*deployments.load_deployment(layered, options)))
+    for project in subjects.projects:
+        with chdir(project.directory):
+            discovered += (
+                project_manifests.load_installations(project.build_file, project.builds) if project.builds else ()
+            )
+    if passed or discovered:
+        return passed or [installations.intersect_installations(discovered)]
+    if inputs != ValuesArguments():
+        return [*load_values(inputs)]
+    builds = [*map(apply_command_line_options, expand_charts(build_file).builds)]
+    return [installations.intersect_installations(project_manifests.load_installations(build_file, builds))]
+
+
+def _report_only_templates(manifests: ManifestSet) -> Iterator[Finding]:
+    if manifests.files and all(file.is_template for file in manifests.files):
+        hint = "render them first:\n  helm template CHART | chartgen check -f values.yaml -"
+        yield Finding("nothing-checked", "the manifests are unrendered templates", hint=hint)

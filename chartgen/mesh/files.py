@@ -1,0 +1,56 @@
+"""List and read manifest files on disk."""
+
+import glob
+import os.path
+from collections.abc import Iterable, Iterator, Sequence
+from pathlib import Path
+
+from chartgen.discovery.declarations import is_manifest_file_name
+from chartgen.discovery.walk import walk_files
+from chartgen.findings import Finding, Span
+from chartgen.mesh.loader import ManifestSet, load_manifests
+from chartgen.mesh.reader import ManifestFile
+from chartgen.values import files
+
+
+def load_paths(paths: Sequence[str]) -> ManifestSet:
+    """Load files, directories and globs, or standard input for `-`. A path without manifest files is an error."""
+    names_by_path = {path: list_manifest_files(path) for path in paths}
+    pipes = {normalize_name(path): path for path in paths if files.is_pipe(path)}
+
+    def read_text(name: str) -> str | None:
+        if name not in pipes and not Path(name).is_file():
+            return None
+        return files.decode_text(files.read_input(pipes.get(name, name)), name)
+
+    manifests = load_manifests((name for names in names_by_path.values() for name in names), read_text)
+    missing = (_report_missing_path(path) for path, names in names_by_path.items() if not names)
+    return manifests._replace(files=(*manifests.files, *missing))
+
+
+def list_manifest_files(path: str) -> list[str]:
+    """Return the normalized names of the files that a path or glob may hold manifests in."""
+    if files.is_pipe(path):
+        return [normalize_name(path)]
+    matches = [path] if Path(path).exists() else sorted(glob.glob(path, recursive=True))  # noqa: PTH207
+    return [normalize_name(str(file)) for match in matches for file in _iter_files(Path(match))]
+
+
+def normalize_name(path: str) -> str:
+    """Return the name of a file in findings."""
+    return os.path.normpath(files.get_display_name(path)).replace(os.sep, "/")
+
+
+def _iter_files(path: Path) -> Iterator[Path]:
+    if not path.is_dir():
+        yield path
+        return
+    # git may ignore the whole directory, as it does rendered output
+    found: Iterable[Path] = [*walk_files(path)] or sorted(filter(Path.is_file, path.rglob("*")))
+    yield from (file for file in found if is_manifest_file_name(file.name))
+
+
+def _report_missing_path(path: str) -> ManifestFile:
+    hint = "specify a manifest file, or a directory that contains YAML or JSON files"
+    error = Finding("file-not-found", f"no manifests found at {path}", spans=(Span(path, 0, 0),), hint=hint)
+    return ManifestFile(path, findings=(error,))
