@@ -346,6 +346,107 @@ cluster-version-unsupported:
     version outside the chart's `kubeVersion`. A version that Consul is not tested with is a warning.
 
 # ---------------------------------------------------------------- preflight: Secrets, certificates and storage
+bootstrap-token-missing:
+  weight: unwise
+  about: cluster
+  text: >-
+    The servers' PVCs hold data, but the Secret with the ACL bootstrap token is gone. Consul bootstraps ACLs only once,
+    so the ACL Job fails unless the data never had ACLs.
+certificate-expiring:
+  weight: unwise
+  about: cluster
+  text: >-
+    A CA or server certificate expires within 30 days. TLS connections fail from then on.
+certificate-invalid:
+  weight: harmful
+  about: cluster
+  text: >-
+    Consul cannot use a CA or server certificate in a Secret: it is malformed, outside its validity period, not allowed
+    for its purpose, not issued by the CA, or stored with the wrong key.
+certificate-name-missing:
+  weight: harmful
+  about: cluster
+  text: >-
+    The server certificate lacks a DNS name that is verified: `server.DATACENTER.DOMAIN` by agents,
+    `NAME-server.NAMESPACE.svc` by the injector and the Jobs, or `*.server.DATACENTER.DOMAIN` in a federation. A
+    wildcard covers exactly one label.
+generated-ca-incomplete:
+  weight: harmful
+  about: cluster
+  text: >-
+    Only one of the two Secrets of the generated CA exists. The certificate Job can neither reuse the CA nor create a
+    new one.
+gossip-key-invalid:
+  weight: harmful
+  about: cluster
+  text: >-
+    A gossip key must be the Base64 text of 32 bytes, as `consul keygen` prints it. In a Secret's `data`, that text is
+    encoded a second time. Keys of 16 or 24 bytes work, and are a warning.
+leftover-acl-token:
+  weight: harmful
+  about: cluster
+  text: >-
+    Secrets with the ACL tokens of an earlier installation exist, but the servers' PVCs do not. The ACL Job trusts a
+    stored token, which the new servers reject.
+leftover-data:
+  weight: unwise
+  about: cluster
+  text: >-
+    PVCs of earlier servers exist. New servers reuse them, with the old catalog, ACLs and gossip keyring. Ignore this
+    finding if that is your intention.
+pull-secret-unusable:
+  weight: unwise
+  about: cluster
+  text: >-
+    An image pull Secret is missing or is not a registry credential. Pods still start if their images need no login.
+secret-content-invalid:
+  weight: harmful
+  about: cluster
+  text: >-
+    A license or ACL token is empty, a token has surrounding whitespace, or the server configuration in the federation
+    Secret is not JSON.
+secret-key-missing:
+  weight: harmful
+  about: cluster
+  text: >-
+    A Secret or ConfigMap lacks a key that the chart's pods read. This is a warning if an operator that could add the
+    key is installed.
+secret-missing:
+  weight: harmful
+  about: cluster
+  text: >-
+    A Secret or ConfigMap that the chart's pods need does not exist, and no Job of the chart creates it. This is a
+    warning if an operator that could create it is installed.
+storage-class-missing:
+  weight: harmful
+  about: cluster
+  text: >-
+    The StorageClass of a PVC does not exist, or none is specified and the cluster has no default. No existing
+    PersistentVolume fits either, so the pods stay Pending.
+volume-change-rejected:
+  weight: harmful
+  about: cluster
+  text: >-
+    The size or StorageClass of the servers' volumes differs from that of the running StatefulSet, where both are
+    immutable.
+volume-not-writable:
+  weight: unwise
+  about: cluster
+  text: >-
+    The servers do not run as root, and will get volumes whose ownership Kubernetes does not adjust. Unless the
+    directories are writable already, the servers exit at startup.
+volume-unavailable:
+  weight: harmful
+  about: cluster
+  text: >-
+    Nothing will provision a volume for a PVC, and no free or reserved PersistentVolume has the required class, size and
+    access mode.
+webhook-unreachable:
+  weight: unwise
+  about: cluster
+  text: >-
+    The API server probably has no route to the injector's pods, as on EKS with Calico networking. It then rejects every
+    pod that the webhook covers.
 
 # ---------------------------------------------------------------- preflight: nodes, ports and admission
 

@@ -22,7 +22,8 @@ SERVER_CERTIFICATE = ("server", "serverCert")
 BOOTSTRAP_TOKEN = ("global", "acls", "bootstrapToken")
 REPLICATION_TOKEN = ("global", "acls", "replicationToken")
 LICENSE = ("global", "enterpriseLicense")
-PULL_SECRETS = ("global", "imagePullSecrets")
+# the key of the federation Secret with the configuration for the servers of a secondary datacenter
+FEDERATION_CONFIG = "serverConfigJSON"
 _VAULT_CA = ("global", "secretsBackend", "vault", "ca")
 # the keys that pods read if a section has no `secretKey`
 _DEFAULT_KEYS: Mapping[KeyPath, tuple[str, ...]] = {
@@ -151,7 +152,7 @@ def _trace_to_values(secret: SecretRequirement, values: Mapping[str, Any], facts
     is_copied = facts.federation_secondary and any(section in _FEDERATED_SECTIONS for section in keys.values())
     return secret._replace(
         can_be_new=facts.server and not facts.federation_secondary,
-        owner="primary" if is_copied or mounted & {"serverConfigJSON"} else "user",
+        owner="primary" if is_copied or FEDERATION_CONFIG in mounted else "user",
         keys=tuple(RequiredKey(name, keys.get(name, ())) for name in sorted({*mounted, *keys})),
         path=next((path for path in paths if path[:-1] in keys.values()), paths[0] if paths else ()),
     )

@@ -79,7 +79,7 @@ class Workload(NamedTuple):
     def has_hostname_anti_affinity(self) -> bool:
         """Whether a required anti-affinity keeps the workload's own pods on different nodes."""
         return any(
-            as_map(term).get("topologyKey") == _HOSTNAME_LABEL and _is_selected(self.labels, term.get("labelSelector"))
+            as_map(term).get("topologyKey") == _HOSTNAME_LABEL and is_selected(self.labels, term.get("labelSelector"))
             for _, term in iter_list_items(self.spec, *_REQUIRED_ANTI_AFFINITY)
         )
 
@@ -184,7 +184,7 @@ def _get_request(container: Mapping[str, Any], resource: str) -> float:
     return parse_quantity(quantity) or 0.0
 
 
-def _is_selected(labels: Mapping[str, Any], selector: Any) -> bool:
+def is_selected(labels: Mapping[str, Any], selector: Any) -> bool:
     """Return whether a LabelSelector matches the labels. A missing selector matches nothing."""
     if not isinstance(selector, dict) or not get_map(selector, "matchLabels").items() <= labels.items():
         return False

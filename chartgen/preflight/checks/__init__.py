@@ -12,7 +12,12 @@ from chartgen.preflight.checklist import Check
 TOPICS = {
     "cluster": "Cluster",
     # what must exist beforehand
+    "secrets": "Secrets and certificates",
+    "certificates": "Secrets and certificates",
+    "storage": "Storage",
+    "leftovers": "Storage",
     # where the pods will run
+    "webhook_network": "Network",
     # what the upgrade will do
 }
 
