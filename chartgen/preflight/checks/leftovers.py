@@ -56,7 +56,9 @@ def check_leftover_data(installation: Installation, cluster: Snapshot) -> Iterat
     gossip_key = find_generated_secret(installation, "gossip-encryption-key")
     if gossip_key is not None and live is None and get_live_object(gossip_key, cluster) is None:
         message = f"the servers' data may hold an old gossip key, but the Job will generate a new {gossip_key.name}"
-        advice = "if the servers used gossip encryption, restore this Secret; agents with the new key could not join them"
+        advice = (
+            "if the servers used gossip encryption, restore this Secret; agents with the new key could not join them"
+        )
         yield installation.locate_value("global.gossipEncryption.autoGenerate").report(
             "leftover-data", message, hint=advice
         )
