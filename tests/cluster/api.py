@@ -8,7 +8,7 @@ import threading
 import time
 from collections.abc import Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import suppress
+from contextlib import closing, suppress
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -117,6 +117,19 @@ class Api:
         """List the objects at a path, or none for an unknown kind. `shape` is as in `get`."""
         # an empty metadata list has null items
         return self.get(folder, shape).get("items") or []
+
+    def watch(self, path: str, shape: str = "") -> Iterator[tuple[str, dict[str, Any]]]:
+        """Yield the event type and object for each existing object, then for each change. `shape` is as in `get`."""
+        host = urlsplit(self.url)
+        accept = f"{_JSON};as={shape};v=v1;g=meta.k8s.io" if shape else _JSON
+        with closing(http.client.HTTPSConnection(host.hostname or "", host.port, context=_TLS)) as connection:
+            headers = {"Authorization": f"Bearer {self._token}", "Accept": accept}
+            connection.request("GET", f"{path}?watch=true", headers=headers)
+            for line in connection.getresponse():
+                event = json.loads(line)
+                if event.get("type") not in ("ADDED", "MODIFIED", "DELETED"):
+                    return
+                yield event["type"], event["object"]
 
     def ready(self) -> bool:
         with suppress(OSError, http.client.HTTPException):

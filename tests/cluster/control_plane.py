@@ -1,4 +1,4 @@
-"""A Kubernetes control plane on loopback: etcd, the API server, the controllers and simulated nodes.
+"""A Kubernetes control plane on loopback: etcd, the API server, the controllers, the scheduler and simulated nodes.
 
 A supervisor process (`serve`) owns the programs and stops them on a signal or when its standard input closes, so no
 test run leaves processes behind. Ports are chosen dynamically, so several control planes can run side by side.
@@ -22,13 +22,21 @@ from typing import Any
 import yaml12
 
 from tests.cluster import programs
-from tests.cluster.api import MERGE, Api, connect_with_kubeconfig
+from tests.cluster.api import Api, connect_with_kubeconfig
+from tests.cluster.infrastructure import set_infrastructure
+from tests.cluster.simulation import Simulation
 from tests.consul import kubelet
 
 HERE = Path(__file__).parent
-NODES = [f"node-{number}" for number in range(3)]
-VOLUMES = 24
-BALANCER = "192.0.2.10"
+# Each user's token is its name. `auditor` is an administrator whose requests are in the audit log. `visitor` is logged
+# too, and has only the permissions that a test grants.
+_USERS = {"admin": "system:masters", "auditor": "system:masters", "visitor": "visitors"}
+_AUDIT_POLICY = {
+    "apiVersion": "audit.k8s.io/v1",
+    "kind": "Policy",
+    "omitStages": ["RequestReceived"],
+    "rules": [{"level": "Metadata", "users": ["auditor", "visitor"]}],
+}
 # startup timeout in seconds
 PATIENCE = 120
 
@@ -50,7 +58,7 @@ def run_control_plane(version: str, *, pods: bool = False) -> Iterator[Path]:
 def start(version: str, folder: Path, *, detached: bool = False, pods: bool = False) -> subprocess.Popen[bytes]:
     """Start `serve` in a new session. If `detached`, it outlives this process."""
     # build here, where the progress is visible
-    for module in (programs.kubernetes(version), programs.kubernetes(programs.ETCD_OF), programs.kwok()):
+    for module in (programs.kubernetes(version), programs.kubernetes(programs.ETCD_OF)):
         programs.build(module)
     command = [sys.executable, "-m", "tests.cluster", "serve", version, str(folder)]
     command += ["--detached"] * detached + ["--pods"] * pods
@@ -70,6 +78,17 @@ def wait_for(process: subprocess.Popen[bytes], folder: Path) -> Path:
             break
         time.sleep(0.1)
     raise RuntimeError(f"the control plane did not come up:\n{(folder / 'serve.log').read_text()[-3000:]}")
+
+
+def get_kubeconfig(admin_kubeconfig: Path, user: str) -> Path:
+    """Return the kubeconfig of `auditor` or `visitor`, whose requests are in the audit log."""
+    return admin_kubeconfig.with_name(f"kubeconfig-{user}")
+
+
+def read_audit_log(admin_kubeconfig: Path) -> list[dict[str, Any]]:
+    """Return the audit events of `auditor` and `visitor`, oldest first."""
+    log = admin_kubeconfig.with_name("audit.log")
+    return [json.loads(line) for line in log.read_text("utf-8").splitlines()] if log.exists() else []
 
 
 def _stop(process: subprocess.Popen[bytes]) -> None:
@@ -94,19 +113,23 @@ def serve(version: str, folder: Path, *, detached: bool, pods: bool = False) -> 
             kubelet.make_network()
         _start_all(version, folder, children, over, kubelet.HOST if pods else "127.0.0.1")
         api = connect_with_kubeconfig(folder / "kubeconfig")
+        simulation = Simulation(api, runs_pods=not pods)
         runner = kubelet.Kubelet(api, folder) if pods else None
         if not over.is_set():
             (folder / "ready").touch()
-        turn = 0
+        next_touch = 0.0
         while not over.is_set() and all(one.poll() is None for one in children):
+            simulation.changed.clear()
             with suppress(OSError):
-                _simulate_infrastructure(api)
+                simulation.reconcile()
                 if runner:
                     runner.once()
-                if turn % 10 == 0:
-                    _touch_terminating_crds(api, turn)
-            turn += 1
-            over.wait(0.2)
+                if time.monotonic() > next_touch:
+                    simulation.touch_terminating_crds()
+                    next_touch = time.monotonic() + 2
+            # handle a burst of changes at once
+            over.wait(0.2 if runner else 0.02)
+            simulation.changed.wait(0 if runner else 0.2)
         for one in children:
             if not over.is_set() and one.poll() is not None:
                 raise RuntimeError(f"{one.args!r} ended with exit code {one.returncode}")
@@ -129,7 +152,7 @@ def _wait_for_end_of_input(over: threading.Event) -> None:
 def _start_all(
     version: str, folder: Path, children: list[subprocess.Popen[bytes]], over: threading.Event, address: str
 ) -> None:
-    """Start the programs. If `address` is not loopback, pods really run and kwok is not started."""
+    """Start the programs. The API server listens on `address`."""
     plane = programs.kubernetes(version)
     server, client, peer, controllers = _find_free_ports(4)
     for command in (
@@ -137,11 +160,13 @@ def _start_all(
         ["openssl", "rsa", "-in", "accounts.key", "-pubout", "-out", "accounts.pub"],
     ):
         subprocess.run(command, cwd=folder, check=True, capture_output=True)
-    token = "loopback"
-    (folder / "tokens.csv").write_text(f'{token},admin,admin,"system:masters"\n')
+    (folder / "tokens.csv").write_text("".join(f"{user},{user},{user},{group}\n" for user, group in _USERS.items()))
+    (folder / "audit-policy.json").write_text(json.dumps(_AUDIT_POLICY))
     config = folder / "kubeconfig"
     url = f"https://{address}:{server}"
-    config.write_text(json.dumps(_make_kubeconfig(url, token)))
+    for user in _USERS:
+        path = config if user == "admin" else get_kubeconfig(config, user)
+        path.write_text(json.dumps(_make_kubeconfig(url, user)))
 
     # garbage collection would take much of the CPU time
     env = {"GOGC": "200", **os.environ}
@@ -182,10 +207,13 @@ def _start_all(
         f"--token-auth-file={folder / 'tokens.csv'}",
         "--authorization-mode=RBAC",
         "--allow-privileged=true",
-        # there is no kubelet that would mount the tokens, and hooks make accounts and pods at one moment
-        "--disable-admission-plugins=ServiceAccount",
+        "--audit-policy-file=audit-policy.json",
+        "--audit-log-path=audit.log",
+        # No kubelet mounts tokens, and hooks create accounts and pods at the same moment. No controller would remove
+        # the taint of a new node.
+        "--disable-admission-plugins=ServiceAccount,TaintNodesByCondition",
     )
-    api = Api(url, token)
+    api = Api(url, "admin")
     for _ in range(PATIENCE * 5):
         if over.is_set() or api.ready():
             break
@@ -210,26 +238,25 @@ def _start_all(
         # nodes without heartbeats would be marked as lost
         "--controllers=*,-node-lifecycle-controller",
     )
-    if address == "127.0.0.1":
-        run(
-            programs.ensure_program(programs.kwok(), "kwok"),
-            f"--kubeconfig={config}",
-            "--manage-all-nodes=true",
-            f"--config={HERE / 'stages.yaml'}",
-            "--node-lease-duration-seconds=0",
-            "--server-address=",
-        )
+    run(
+        programs.ensure_program(plane, "kube-scheduler"),
+        f"--kubeconfig={config}",
+        "--secure-port=0",
+        "--leader-elect=false",
+        "--kube-api-qps=500",
+        "--kube-api-burst=1000",
+    )
     _create_base_objects(api)
 
 
-def _make_kubeconfig(url: str, token: str) -> dict[str, Any]:
+def _make_kubeconfig(url: str, user: str) -> dict[str, Any]:
     return {
         "apiVersion": "v1",
         "kind": "Config",
         "current-context": "loopback",
         "clusters": [{"name": "loopback", "cluster": {"server": url, "insecure-skip-tls-verify": True}}],
-        "users": [{"name": "admin", "user": {"token": token}}],
-        "contexts": [{"name": "loopback", "context": {"cluster": "loopback", "user": "admin"}}],
+        "users": [{"name": user, "user": {"token": user}}],
+        "contexts": [{"name": "loopback", "context": {"cluster": "loopback", "user": user}}],
     }
 
 
@@ -244,99 +271,12 @@ def _find_free_ports(count: int) -> list[int]:
 
 
 def _create_base_objects(api: Api) -> None:
-    """Create nodes, volumes and third-party CRDs."""
-    for name in NODES:
-        labels = {"kubernetes.io/os": "linux", "kubernetes.io/hostname": name}
-        api.apply({"apiVersion": "v1", "kind": "Node", "metadata": {"name": name, "labels": labels}})
-        status = {
-            "capacity": {"cpu": "1k", "memory": "10Ti", "pods": "10k"},
-            "conditions": [{"type": "Ready", "status": "True", "reason": "StandsIn", "message": "kwok"}],
-            "addresses": [{"type": "InternalIP", "address": "192.0.2.1"}],
-        }
-        api.request(f"/api/v1/nodes/{name}/status", "PATCH", {"status": status}, MERGE)
-        # a new node is tainted until its kubelet reports
-        api.request(f"/api/v1/nodes/{name}", "PATCH", {"spec": {"taints": None}}, MERGE)
-    for number in range(VOLUMES):
-        spec = {
-            "capacity": {"storage": "200Gi"},
-            "accessModes": ["ReadWriteOnce", "ReadWriteMany"],
-            "hostPath": {"path": f"/nowhere/{number}"},
-        }
-        metadata = {"name": f"volume-{number}"}
-        api.apply({"apiVersion": "v1", "kind": "PersistentVolume", "metadata": metadata, "spec": spec})
+    """Create the default nodes and StorageClass, and third-party CRDs."""
+    set_infrastructure(api)
     for file in (HERE / "foreign.yaml", programs.fetch_pod_monitor_crd()):
         definitions: Any = yaml12.parse_yaml(file.read_text("utf-8"), multi=True)
         for one in definitions:
             api.apply(one)
-
-
-# ---------------------------------------------------------------- what stands in
-
-
-def _simulate_infrastructure(api: Api) -> None:
-    """Act once as the scheduler, cloud provider, storage driver and cleanup Job.
-
-    Bind pods to nodes, assign load balancer addresses, recycle released volumes, and delete Jobs that a hook would
-    delete.
-    """
-    for number, pod in enumerate(api.get("/api/v1/pods?fieldSelector=spec.nodeName%3D").get("items", [])):
-        meta = pod["metadata"]
-        if job := _find_job_to_delete(pod["spec"]):
-            path = f"/apis/batch/v1/namespaces/{meta['namespace']}/jobs/{job}?propagationPolicy=Background"
-            api.request(path, "DELETE")
-        target = _find_required_node(pod["spec"]) or NODES[number % len(NODES)]
-        binding = {
-            "apiVersion": "v1",
-            "kind": "Binding",
-            "metadata": {"name": meta["name"]},
-            "target": {"apiVersion": "v1", "kind": "Node", "name": target},
-        }
-        api.request(f"/api/v1/namespaces/{meta['namespace']}/pods/{meta['name']}/binding", "POST", binding)
-    for service in api.get("/api/v1/services").get("items", []):
-        has = service.get("status", {}).get("loadBalancer", {}).get("ingress")
-        if service["spec"].get("type") == "LoadBalancer" and not has:
-            meta = service["metadata"]
-            path = f"/api/v1/namespaces/{meta['namespace']}/services/{meta['name']}/status"
-            api.request(path, "PATCH", {"status": {"loadBalancer": {"ingress": [{"ip": BALANCER}]}}}, MERGE)
-    for volume in api.get("/api/v1/persistentvolumes").get("items", []):
-        if volume.get("status", {}).get("phase") == "Released":
-            path = f"/api/v1/persistentvolumes/{volume['metadata']['name']}"
-            api.request(path, "PATCH", {"spec": {"claimRef": None}}, MERGE)
-
-
-def _touch_terminating_crds(api: Api, turn: int) -> None:
-    """Speed up the deletion of CRDs.
-
-    The API server retries the cleanup of a CRD's resources with exponential backoff, which can take minutes on a busy
-    machine. A change to the CRD triggers an immediate retry.
-    """
-    for one in api.get(_DEFINITIONS, "PartialObjectMetadataList").get("items", []):
-        if one["metadata"].get("deletionTimestamp"):
-            mark = {"metadata": {"annotations": {"touched": str(turn)}}}
-            api.request(f"{_DEFINITIONS}/{one['metadata']['name']}", "PATCH", mark, MERGE)
-
-
-_DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
-
-
-def _find_required_node(pod: dict[str, Any]) -> str | None:
-    node_affinity = (pod.get("affinity") or {}).get("nodeAffinity") or {}
-    required = node_affinity.get("requiredDuringSchedulingIgnoredDuringExecution") or {}
-    for term in required.get("nodeSelectorTerms", []):
-        for one in term.get("matchFields", []):
-            return str(one["values"][0])
-    return None
-
-
-def _find_job_to_delete(pod: dict[str, Any]) -> str | None:
-    """Return the Job that `delete-completed-job` or the `server-acl-init-removal` script would delete."""
-    for container in pod["containers"]:
-        if container["name"] == "server-acl-init-removal":
-            return next(f"{each['value']}-server-acl-init" for each in container["env"] if each["name"] == "FULLNAME")
-        words = [*container.get("command", ()), *container.get("args", ())]
-        if "delete-completed-job" in words:
-            return str(words[-1])
-    return None
 
 
 def is_alive(pid: int) -> bool:

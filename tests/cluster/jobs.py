@@ -1,4 +1,4 @@
-"""Run a Job's script locally with its service account's permissions, because kwok runs no containers."""
+"""Run a Job's script locally with its service account's permissions, because no containers run."""
 
 import subprocess
 from pathlib import Path

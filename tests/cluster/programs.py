@@ -24,7 +24,6 @@ HELM = {"4": "4.3.1", "3": "3.22.0"}
 # how many versions of each program are tested, newest first
 USED = 2 if WHOLE else 1
 ETCD_OF = KUBERNETES["newest"]
-KWOK = "0.7.0"
 REGISTRY = "3.1.2"
 # the last series whose modules are all open source
 CONSUL = "1.14.11"
@@ -72,10 +71,6 @@ def kubectl() -> Module:
     return replace(kubernetes(KUBERNETES["newest"]), programs={"kubectl": "k8s.io/kubernetes/cmd/kubectl"})
 
 
-def kwok() -> Module:
-    return Module("sigs.k8s.io/kwok", KWOK, {"kwok": "sigs.k8s.io/kwok/cmd/kwok"}, {})
-
-
 def helm(version: str) -> Module:
     """Return the module of a Helm version."""
     path = f"helm.sh/helm/v{version.partition('.')[0]}"
@@ -102,7 +97,6 @@ def prometheus() -> Module:
 
 MODULES = (
     *map(kubernetes, [*KUBERNETES.values()][:USED]),
-    kwok(),
     *map(helm, [*HELM.values()][:USED]),
 )
 

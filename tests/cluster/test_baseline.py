@@ -14,7 +14,7 @@ import chartgen
 from tests.cluster.inventory import list_objects, wipe
 from tests.cluster.programs import WHOLE
 from tests.support.cluster import PAIRS, Cluster
-from tests.support.installation import make_priorities
+from tests.support.installation import prepare_cluster
 from tests.support.official_release import load_values, prepare_release
 from tests.support.release_state import WORKLOADS, wait_until_settled
 from tools.official.charts import NAMESPACE, RELEASE
@@ -109,7 +109,9 @@ def test_upgrade_restarts_no_pods(cluster: Cluster, case: str, tmp_path: Path) -
     official = prepare_release("2.0", load_values(case))
     values = tmp_path / "values.yaml"
     values.write_text(json.dumps(official.pinned_values))
-    make_priorities(cluster.api, chartgen.compile(official.pinned_values, strict=False, consul="2.0"), NAMESPACE)
+    prepare_cluster(
+        cluster.api, chartgen.compile(official.pinned_values, strict=False, consul="2.0"), NAMESPACE, RELEASE
+    )
     before = list_objects(cluster.api, NAMESPACE)
     flags: list[str] = []
     try:

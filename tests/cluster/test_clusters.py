@@ -10,6 +10,7 @@ import yaml
 import chartgen
 from tests.cluster import programs
 from tests.cluster.helm import HelmFailed
+from tests.cluster.infrastructure import make_storage_class
 from tests.cluster.inventory import list_objects, wipe
 from tests.cluster.kept import find_dropped_fields, normalize_as_stored
 from tests.support.paths import ROOT
@@ -21,6 +22,7 @@ def test_one_chart_installs_with_the_values_of_each_cluster(cluster, tmp_path):
     build_file = yaml.safe_load((EXAMPLE / "chartgen.yaml").read_text())
     late = build_file["charts"][0]["late"]
     archive = chartgen.compile(EXAMPLE / "values.yaml", late=late).write_archive(tmp_path / "consul.tgz")
+    cluster.api.apply(make_storage_class("fast"))
     installed = []
     for values in list_cluster_values():
         namespace = f"cluster-{values['global']['datacenter']}"

@@ -9,14 +9,16 @@ from pathlib import Path
 import pytest
 
 import chartgen
+from chartgen.kubernetes.pod_template import get_pod_spec
 from chartgen.schema import names
 from tests.cluster.api import GONE
 from tests.cluster.helm import HelmFailed
 from tests.cluster.inventory import Name, list_objects, wait_for_objects, wipe
 from tests.cluster.programs import WHOLE
+from tests.cluster.simulated_programs import list_created_secrets
 from tests.support import compiled
 from tests.support.cluster import PAIRS, Cluster
-from tests.support.installation import RELEASE, USUAL, assert_chart_is_installed, make_namespaces, make_priorities
+from tests.support.installation import RELEASE, USUAL, assert_chart_is_installed, prepare_cluster
 from tests.support.paths import ROOT
 
 DOCUMENT = ROOT / "docs" / "guides" / "helm.md"
@@ -38,8 +40,7 @@ def test_release_survives_its_full_lifecycle(cluster: Cluster, path: Path, tmp_p
         with pytest.raises(HelmFailed, match="|".join(gone)):
             cluster.helm.install(RELEASE, first, namespace)
         return
-    make_priorities(cluster.api, chart, namespace)
-    make_namespaces(cluster.api, chart, namespace)
+    prepare_cluster(cluster.api, chart, namespace)
     before = list_objects(cluster.api, namespace)
     try:
         cluster.helm.install(RELEASE, first, namespace)
@@ -83,4 +84,6 @@ def list_expected_leftovers(chart: chartgen.Chart, namespace: str) -> set[Name]:
     for kinds, pattern in read_documented_leftovers():
         wanted = re.escape(pattern.replace("NAMESPACE", namespace[:58]).replace("NAME", full)).replace("NUMBER", r"\d+")
         stays |= {(kind, name) for kind, name in there if kind in kinds and re.fullmatch(wanted, name)}
-    return stays
+    generated = {name for data in objects if (spec := get_pod_spec(data)) for name, _ in list_created_secrets(spec)}
+    documented = re.findall(r"^\| `NAME(-[a-z-]+)` \|", DOCUMENT.read_text("utf-8"), re.M)
+    return stays | {("Secret", full + ending) for ending in documented if full + ending in generated}

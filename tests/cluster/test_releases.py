@@ -17,7 +17,7 @@ from tests.cluster.inventory import list_objects, wipe
 from tests.cluster.programs import WHOLE
 from tests.support import compiled
 from tests.support.cluster import Cluster
-from tests.support.installation import RELEASE, assert_chart_is_installed, make_namespaces
+from tests.support.installation import RELEASE, assert_chart_is_installed, prepare_cluster
 from tests.support.paths import ROOT
 
 TCP_ROUTES = {
@@ -61,7 +61,7 @@ def test_upgrade_to_the_newest_version_can_be_rolled_back(cluster: Cluster, path
     old = chartgen.compile(path, consul=OLD, strict=False)
     new = chartgen.compile(path, consul=NEW, version="1.0.0")
     newer = new.write_archive(tmp_path / "new.tgz")
-    make_namespaces(cluster.api, new, namespace)
+    prepare_cluster(cluster.api, new, namespace)
     before = list_objects(cluster.api, namespace)
     try:
         cluster.helm.install(RELEASE, old.write_archive(tmp_path / "old.tgz"), namespace)

@@ -8,7 +8,7 @@ import pytest
 import chartgen
 from tests.cluster.inventory import list_objects, wipe
 from tests.support.cluster import PAIRS, Cluster
-from tests.support.installation import assert_chart_is_installed, make_priorities
+from tests.support.installation import assert_chart_is_installed, prepare_cluster
 from tests.support.official_release import load_values, prepare_release
 from tests.support.release_state import WORKLOADS
 from tools.official.charts import NAMESPACE, RELEASE
@@ -33,7 +33,7 @@ CASES = (
 def test_in_place_upgrade_keeps_objects_and_pvcs(cluster: Cluster, case: str, tmp_path: Path) -> None:
     official = prepare_release("2.0", load_values(case))
     chart = chartgen.compile(official.pinned_values, strict=False, consul="2.0")
-    make_priorities(cluster.api, chart, NAMESPACE)
+    prepare_cluster(cluster.api, chart, NAMESPACE, RELEASE)
     before = list_objects(cluster.api, NAMESPACE)
     try:
         running = official.install(cluster.helm, tmp_path)

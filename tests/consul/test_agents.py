@@ -32,7 +32,7 @@ def test_agents_join_the_servers_of_another_release(cluster: Cluster, tmp_path: 
 
     members = shell.run("kubectl exec consul-server-0 --namespace consul --container consul -- consul members")
     nodes = shell.run("kubectl get nodes --output name").split()
-    assert len(re.findall(r" alive +client ", members)) == len(nodes) == 3, members
+    assert len(re.findall(r" alive +client ", members)) == len(nodes) == 5, members
 
     shell.run("helm uninstall agents --namespace agents --wait && helm uninstall consul --namespace consul --wait")
     # with the servers' data

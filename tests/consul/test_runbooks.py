@@ -21,17 +21,6 @@ metadata: {name: disks}
 provisioner: example.com/disks
 allowVolumeExpansion: true
 """
-DISK = """\
----
-apiVersion: v1
-kind: PersistentVolume
-metadata: {name: disk-%s}
-spec:
-  storageClassName: disks
-  capacity: {storage: 10Gi}
-  accessModes: [ReadWriteOnce]
-  hostPath: {path: /nowhere/disk-%s}
-"""
 SECURE = """\
 global:
   tls: {enabled: true}
@@ -45,7 +34,7 @@ PLAIN = "server: {replicas: 3, storage: 1Gi, storageClass: disks}\n"
 @pytest.fixture(scope="module")
 def disks(cluster: Cluster, tmp_path_factory: pytest.TempPathFactory) -> None:
     folder = tmp_path_factory.mktemp("disks")
-    (folder / "disks.yaml").write_text(CLASS + "".join(DISK % (number, number) for number in range(8)))
+    (folder / "disks.yaml").write_text(CLASS)
     shell = open_shell(folder, cluster)
     shell.run("kubectl apply --filename disks.yaml")
     shell.close()

@@ -1,27 +1,84 @@
 """Prepare a cluster for a chart, and verify the installed objects."""
 
+import re
+from collections.abc import Iterator
+from itertools import chain
 from typing import Any
+from uuid import uuid4
 
 import chartgen
-from tests.cluster.api import Api
-from tests.cluster.inventory import WORKLOADS
+from chartgen.kubernetes.pod_template import get_pod_spec
+from chartgen.values import tree
+from tests.cluster.api import NAMES, Api
+from tests.cluster.infrastructure import DEFAULT_NODES, NODES, make_node, make_storage_class, set_infrastructure
 from tests.cluster.kept import find_dropped_fields, normalize_as_stored
+from tests.cluster.simulated_programs import list_created_secrets, make_certificate, make_gossip_key
+from tests.cluster.simulation import list_inputs
 from tests.support.cluster import Cluster
 
 RELEASE = "mesh"
+_ZONE = "topology.kubernetes.io/zone"
 # the most diverse examples; with WHOLE, all examples and compiled sets run
 USUAL = ("client-in-cluster-join", "federation-primary", "gateways", "monitoring", "network-policies", "secure", "sync-catalog",
          "vault")  # fmt: skip
 
 
-def make_priorities(api: Api, chart: chartgen.Chart, namespace: str) -> None:
-    """Create the PriorityClasses that the chart's pods need."""
-    for _, data in chart.objects(RELEASE, namespace, upgrade=True):
-        pod = data.get("spec", {}).get("template", {}).get("spec", {}) if data["kind"] in WORKLOADS else {}
-        name = pod.get("priorityClassName") or ""
-        if name and not name.startswith("system-"):
+def prepare_cluster(api: Api, chart: chartgen.Chart, namespace: str, release: str = RELEASE) -> None:
+    """Create what a chart expects to exist: nodes, StorageClasses, PriorityClasses, namespaces, Secrets and ConfigMaps.
+
+    Nodes and StorageClasses are reset to the defaults first.
+    """
+    objects = [data for _, data in chart.objects(release, namespace, upgrade=True)]
+    specs = [dict(spec) for data in objects if (spec := get_pod_spec(data))]
+    set_infrastructure(api)
+    make_namespaces(api, chart, namespace)
+    for labels in {tuple(_get_required_labels(spec).items()) for spec in specs} - {()}:
+        prefix = f"pool-{len(api.listed(NODES, NAMES))}"
+        for number in range(len(DEFAULT_NODES)):
+            api.apply(make_node(f"{prefix}-{number}", labels={_ZONE: f"zone-{number}", **dict(labels)}))
+    for data in objects:
+        for claim in data["spec"].get("volumeClaimTemplates", ()) if data["kind"] == "StatefulSet" else ():
+            if name := claim["spec"].get("storageClassName"):
+                api.apply(make_storage_class(name))
+    for name in {spec.get("priorityClassName") or "system-" for spec in specs}:
+        if not name.startswith("system-"):
             metadata = {"name": name}
             api.apply({"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": metadata, "value": 1})
+    for data in _make_inputs(objects, specs):
+        api.make_namespace(namespace)
+        api.apply(data, namespace)
+
+
+def _get_required_labels(spec: dict[str, Any]) -> dict[str, str]:
+    """Return the labels that a node needs for this pod and that the default nodes lack."""
+    labels = dict(spec.get("nodeSelector") or {})
+    path = ("affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution", "nodeSelectorTerms")
+    for term in (tree.get_value(spec, path) or ())[:1]:
+        for expression in term.get("matchExpressions", ()):
+            if expression["operator"] in ("In", "Exists"):
+                labels[expression["key"]] = expression.get("values", ["true"])[0]
+    if any(each["topologyKey"] == _ZONE for each in spec.get("topologySpreadConstraints") or ()):
+        labels["zoned"] = "true"
+    return {key: value for key, value in labels.items() if key not in DEFAULT_NODES[0]["metadata"]["labels"]}
+
+
+def _make_inputs(objects: list[dict[str, Any]], specs: list[dict[str, Any]]) -> Iterator[dict[str, Any]]:
+    """Yield the Secrets and ConfigMaps that the pods need and that neither the chart nor its containers create."""
+    created = {(data["kind"], data["metadata"]["name"]) for data in objects} | {("ConfigMap", "kube-root-ca.crt")}
+    created |= {("Secret", name) for spec in specs for name, _ in list_created_secrets(spec)}
+    needed: dict[tuple[str, str], set[str]] = {}
+    for kind, name, keys in chain.from_iterable(map(list_inputs, specs)):
+        if (kind, name) not in created and not name.endswith("-webhook-cert"):
+            needed.setdefault((kind, name), set()).update(keys)
+    certificate, private_key = make_certificate()
+    contents = {"gossip": make_gossip_key(), "json": "{}", "cakey|tls.key": private_key, "cacert|crt": certificate}
+    for (kind, name), keys in needed.items():
+        entries = {
+            key: next((text for pattern, text in contents.items() if re.search(pattern, key, re.I)), str(uuid4()))
+            for key in keys
+        }
+        field = "stringData" if kind == "Secret" else "data"
+        yield {"apiVersion": "v1", "kind": kind, "metadata": {"name": name}, field: entries}
 
 
 def make_namespaces(api: Api, chart: chartgen.Chart, namespace: str) -> None:
