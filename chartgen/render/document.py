@@ -202,14 +202,12 @@ def resolve_placeholders(data: Any, evaluate: ExpressionEvaluator) -> Any:
     if isinstance(data, dict):
         entries: dict[Any, Any] = {}
         for key, item in data.items():
-            if is_entries_placeholder(key):
+            if not isinstance(key, str) or PLACEHOLDER_START not in key:
+                entries[key] = resolve_placeholders(item, evaluate)
+            elif is_entries_placeholder(key):
                 entries.update(evaluate(placeholders.decode_placeholder(key)) or {})
             else:
-                name = (
-                    placeholders.replace_placeholders(key, lambda expression: str(evaluate(expression)))
-                    if isinstance(key, str)
-                    else key
-                )
+                name = placeholders.replace_placeholders(key, lambda expression: str(evaluate(expression)))
                 entries[name] = resolve_placeholders(item, evaluate)
         return entries
     if isinstance(data, list):
