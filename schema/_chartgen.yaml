@@ -74,6 +74,12 @@ properties:
           type: [string, "null"]
           pattern: ^([-a-z0-9]|\{[^{}]+\})+$
           patternErrorMessage: "Expected lowercase letters, digits, hyphens and path variables"
+        context: &context
+          description: >-
+            The kubeconfig context of the chart's cluster, such as `production` or `eks-{cluster}`. Only
+            `chartgen preflight` and the commands printed for it use this value.
+          type: [string, "null"]
+          minLength: 1
         kubeVersion: &kubeVersion
           description: The cluster's Kubernetes version, such as "1.33". Quote it, or YAML reads 1.30 as 1.3.
           type: [string, "null"]
@@ -210,6 +216,7 @@ properties:
       consul: *consul
       release: *release
       namespace: *namespace
+      context: *context
       kubeVersion: *kubeVersion
       strict: *strict
       validate: *validate

@@ -344,6 +344,158 @@ cluster-version-unsupported:
   text: >-
     The cluster's Kubernetes version is outside the range that the chart or its Consul version supports. Helm rejects a
     version outside the chart's `kubeVersion`. A version that Consul is not tested with is a warning.
+api-not-served:
+  weight: harmful
+  about: cluster
+  text: >-
+    The chart has an object of a kind or API version that the cluster does not serve, so Helm will fail before it
+    creates anything.
+  hint: install the CRD for this kind first, or remove the object
+cluster-unreachable:
+  weight: refused
+  about: setup
+  text: >-
+    kubectl could not select or reach the cluster. Nothing was checked.
+  hint: check the context, the network and your login with `kubectl version`
+context-missing:
+  weight: refused
+  about: setup
+  text: >-
+    When `preflight` checks several charts of chartgen.yaml, each chart must name its cluster with the key `context`.
+  hint: add `context` to the chart, or check this chart alone with --chart
+crd-in-use:
+  weight: harmful
+  about: cluster
+  text: >-
+    The upgrade removes a CRD that still has objects. Kubernetes deletes all of them, in all namespaces.
+crd-stored-version:
+  weight: harmful
+  about: cluster
+  text: >-
+    Kubernetes rejects a CRD that no longer lists a version in `status.storedVersions`. The upgrade stops halfway.
+crd-terminating:
+  weight: harmful
+  about: cluster
+  text: >-
+    A CRD from an earlier installation is still being deleted, usually because its objects have finalizers that no
+    controller removes. Kubernetes rejects new objects, and then deletes the CRD.
+gateway-api-owned:
+  weight: harmful
+  about: cluster
+  text: >-
+    The platform or another product has installed Gateway API CRDs. Helm does not adopt them, so the chart must omit
+    them.
+kubectl-missing:
+  weight: refused
+  about: setup
+  text: >-
+    `preflight` reads the cluster with kubectl, so that authentication works exactly as it does for you.
+  hint: install kubectl; see https://kubernetes.io/docs/tasks/tools/
+namespace-missing:
+  weight: harmful
+  about: cluster
+  text: >-
+    The chart has objects outside the release's namespace. `--create-namespace` does not create their namespace.
+namespace-terminating:
+  weight: harmful
+  about: cluster
+  text: >-
+    Kubernetes rejects new objects in a namespace that is being deleted.
+not-checked:
+  weight: unwise
+  about: cluster
+  text: >-
+    `preflight` could not read something that a check needs, so the installation may still fail. Use `--fail-on warning`
+    to make this fail a pipeline.
+  hint: use credentials with the ClusterRole in the preflight guide, or raise --timeout if a call timed out
+object-owned:
+  weight: harmful
+  about: cluster
+  text: >-
+    An object with the same name exists, but lacks the label and annotations of this Helm release. Helm refuses to adopt
+    it.
+openshift-mismatch:
+  weight: harmful
+  about: cluster
+  text: >-
+    The values under `global.openshift` do not match the cluster's distribution or OpenShift version.
+permissions-missing:
+  weight: harmful
+  about: cluster
+  text: >-
+    Helm does not check permissions first, so a missing one leaves a partly installed release. For a read-only user this
+    is a warning, because someone else probably runs Helm.
+  hint: ask a cluster administrator for these permissions, or run Helm as another user
+priority-class-missing:
+  weight: harmful
+  about: cluster
+  text: >-
+    Kubernetes rejects pods whose `priorityClassName` does not exist. Helm succeeds, but no pods appear.
+release-busy:
+  weight: harmful
+  about: cluster
+  text: >-
+    Another Helm operation on this release is running or was interrupted. Helm refuses to start a new one.
+release-failed:
+  weight: unwise
+  about: cluster
+  text: >-
+    The last Helm operation failed, so some objects may already differ from the manifest that the upgrade is compared
+    with.
+release-name-unusable:
+  weight: harmful
+  about: cluster
+  text: >-
+    The release name belongs to another application, or makes the chart's object names invalid.
+  hint: choose another name with --release
+release-unreadable:
+  weight: harmful
+  about: cluster
+  text: >-
+    `preflight` could not read the Secrets in which Helm stores the release, so it cannot preview an upgrade or suggest
+    a Helm command.
+  hint: use credentials that may list Secrets in the release's namespace
+rollout-unfinished:
+  weight: harmful
+  about: cluster
+  text: >-
+    Some servers still run the previous revision of their StatefulSet. Another change would mix three revisions.
+second-injector:
+  weight: harmful
+  about: cluster
+  text: >-
+    Two Consul injectors would both inject sidecars into the same pods, and their releases would compete for the same
+    CRDs.
+servers-unhealthy:
+  weight: harmful
+  about: cluster
+  text: >-
+    Some Consul servers are not ready. This is an error if the upgrade restarts the remaining servers, which can lose
+    quorum.
+upgrade-unsafe:
+  weight: harmful
+  about: cluster
+  text: >-
+    Kubernetes or Consul will reject the upgrade, or the upgrade will lose data. This is the verdict of `chartgen diff`
+    for the running release.
+  hint: follow the steps in the upgrade preview
+value-baked-in:
+  weight: refused
+  about: cluster
+  text: >-
+    A compiled chart accepts only its install-time values. Helm fails if any other value differs from the chart's.
+  hint: omit the value, or build a new chart version with it
+vault-injector-missing:
+  weight: harmful
+  about: cluster
+  text: >-
+    With Vault as the secrets backend, the Vault Agent Injector adds the container that writes each pod's secrets.
+webhook-without-backend:
+  weight: harmful
+  about: cluster
+  text: >-
+    An admission webhook with `failurePolicy: Fail` has no running pod, so Kubernetes rejects every pod that the webhook
+    covers.
 
 # ---------------------------------------------------------------- preflight: Secrets, certificates and storage
 bootstrap-token-missing:

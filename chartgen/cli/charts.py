@@ -53,7 +53,7 @@ def check_and_report_charts(build_file: BuildFile, choice: ChartSelection, outpu
 def check_charts(charts: ProjectCharts, output: Output) -> tuple[list[Finding], list[BuildResult]]:
     """Check charts; return their merged findings and the result of each chart."""
     results = []
-    with _show_progress(len(charts.builds), "checking", output) as advance:
+    with show_progress(len(charts.builds), "checking", output) as advance:
         for result in fleet.check_all_charts(charts):
             output.detail(
                 f"checked {result.build.name}: {text.format_severity_counts(result.findings) or 'no findings'}"
@@ -61,11 +61,11 @@ def check_charts(charts: ProjectCharts, output: Output) -> tuple[list[Finding], 
             results.append(result)
             advance()
     return attach_fallback_locations(
-        (*_escalate_empty_chart_list(charts), *fleet.merge_findings(results)), [FILE]
+        (*escalate_empty_chart_list(charts), *fleet.merge_findings(results)), [FILE]
     ), results
 
 
-def _escalate_empty_chart_list(charts: ProjectCharts) -> list[Finding]:
+def escalate_empty_chart_list(charts: ProjectCharts) -> list[Finding]:
     """Return the findings about chartgen.yaml, treating an empty chart list as an error instead of a warning."""
     return [
         replace(finding, weight="refused") if finding.code == "nothing-checked" else finding
@@ -119,7 +119,7 @@ def _build_with_progress(
 ) -> Sequence[BuildResult]:
     """Build the charts while showing a progress bar, and return the results."""
     built: list[Build] = []
-    with _show_progress(len(charts.builds), "building", output) as advance:
+    with show_progress(len(charts.builds), "building", output) as advance:
 
         def record_progress(build: Build) -> None:
             built.append(build)
@@ -139,11 +139,11 @@ def _build_with_progress(
 def report_staleness(charts: ProjectCharts, output: Output, fail_on: str) -> int:
     """Compare charts with their output directories, print which are stale, and return the exit code."""
     comparisons = []
-    with _show_progress(len(charts.builds), "comparing", output) as advance:
+    with show_progress(len(charts.builds), "comparing", output) as advance:
         for comparison in fleet.compare_all_charts(charts):
             comparisons.append(comparison)
             advance()
-    return print_stale_charts(comparisons, _escalate_empty_chart_list(charts), output, fail_on)
+    return print_stale_charts(comparisons, escalate_empty_chart_list(charts), output, fail_on)
 
 
 def print_stale_charts(
@@ -203,7 +203,7 @@ def serialize_chart(chart: ChartSummary) -> dict[str, Any]:
 
 
 @contextmanager
-def _show_progress(count: int, label: str, output: Output) -> Iterator[Callable[[], None]]:
+def show_progress(count: int, label: str, output: Output) -> Iterator[Callable[[], None]]:
     """Yield a function that advances a progress bar, which is shown only for several charts on a terminal."""
     if output.quiet or count < 2 or not sys.stderr.isatty():
         yield lambda: None

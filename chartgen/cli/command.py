@@ -20,6 +20,7 @@ OPTION_GROUPS = {
         "output_dir", "folder", "name", "version", "bump", "registry", "plain_http", "sign_key", "maintainers", "home",
         "sources", "icon",
     ),
+    "Cluster": ("context", "kubeconfig", "timeout"),
     "Running release": ("baseline", "release", "namespace"),
     "Charts in chartgen.yaml": ("charts", "chart_name", "chart_names", "changed_since", "shard", "scheduler"),
     "Checks": ("kube_version", "strict", "validate", "select", "ignore", "fail_on", "exit_zero", "check"),

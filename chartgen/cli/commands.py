@@ -47,6 +47,7 @@ _SECTIONS = {
         "index": LazyCommand("publish:index", "Merge chart repository indexes"),
     },
     "Upgrade and operate": {
+        "preflight": LazyCommand("preflight:preflight", "Check a cluster before an install or upgrade"),
         "diff": LazyCommand("diff:diff", "Preview the impact of an upgrade"),
         "runbook": LazyCommand("runbook:runbook", "Print the steps of an operational procedure"),
     },

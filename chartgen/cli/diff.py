@@ -131,7 +131,7 @@ def diff(
                 )
             else:
                 old_state, new_state, gaps = _read_states(old, new, inputs, options)
-                build_options = _list_build_options(adjustments, options)
+                build_options = adjustments.list_flags(options.late)
                 old_state, new_state = (
                     replace(state, build_options=build_options) if state.kind == "values" else state
                     for state in (old_state, new_state)
@@ -200,17 +200,6 @@ def _read_states(
             *gate.check_state_comparable(new_state, comparison.list_state_paths(new)),
         ]
     return old_state, new_state, gaps
-
-
-def _list_build_options(adjustments: common.TransformFlags, options: Options) -> tuple[str, ...]:
-    """Return the --late and transform options that are needed to rebuild the same chart."""
-    pairs = (
-        *(("--late", key) for key in options.late),
-        ("--mirror", adjustments.mirror),
-        ("--digests", adjustments.digests),
-        *(("--patches", path) for path in adjustments.patches),
-    )
-    return tuple(word for flag, argument in pairs if argument for word in (flag, argument))
 
 
 def _iter_target_candidates(

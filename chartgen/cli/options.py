@@ -198,6 +198,16 @@ class TransformFlags(NamedTuple):
     digests: str | None = None
     patches: tuple[str, ...] = ()
 
+    def list_flags(self, late: Iterable[str]) -> tuple[str, ...]:
+        """Return these options and --late, as they are needed to rebuild the same chart."""
+        pairs = (
+            *(("--late", key) for key in late),
+            ("--mirror", self.mirror),
+            ("--digests", self.digests),
+            *(("--patches", path) for path in self.patches),
+        )
+        return tuple(word for flag, argument in pairs if argument for word in (flag, argument))
+
     def load(self) -> Transforms | None:
         """Load the transforms, or return None if there are none.
 

@@ -27,10 +27,21 @@ def recompile_chart(
     With a `baseline`, equivalent objects keep the baseline's formatting. Raise `Rejected` on errors.
     """
     values = source.read_text(files.get("values.yaml") or b"{}", f"{path}/values.yaml").data
+    options = read_build_options(path, files, meta, baseline)
+    with consul_versions.use_consul_version(metadata.get_consul_version(meta)):
+        return pipeline.compile_sources(
+            LoadedValues((source.read_mapping(metadata.extract_overrides(values)),), ()), options
+        )
+
+
+def read_build_options(
+    path: str, files: Mapping[str, bytes], meta: Mapping[str, Any], baseline: Baseline | None = None
+) -> Options:
+    """Return the options that a chart was compiled with. The arguments are those of `recompile_chart`."""
     build_flags = read_build_flags(meta)
     image_flags = select_image_flags(build_flags)
     annotations = meta.get("annotations") or {}
-    options = Options(
+    return Options(
         strict="--lenient" not in build_flags,
         kube_version=parse_flag_arguments(build_flags).get("--kube-version"),
         late=read_install_time_keys(meta),
@@ -47,10 +58,6 @@ def recompile_chart(
             baseline,
         ),
     )
-    with consul_versions.use_consul_version(metadata.get_consul_version(meta)):
-        return pipeline.compile_sources(
-            LoadedValues((source.read_mapping(metadata.extract_overrides(values)),), ()), options
-        )
 
 
 def read_build_flags(meta: Mapping[str, Any]) -> tuple[str, ...]:

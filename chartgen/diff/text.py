@@ -43,6 +43,7 @@ def format_diff(
     spelling: bool = False,
     use_color: bool = False,
     width: int = 120,
+    has_object_option: bool = True,
 ) -> str:
     """Format the differences for a terminal, most severe first.
 
@@ -55,7 +56,8 @@ def format_diff(
     detailed = [impact for impact in impacts if details or _is_object_selected(impact.change, objects)]
     brief = [impact for impact in impacts if impact not in detailed]
     if any(impact.change.what == "changed" for impact in brief):
-        notes.insert(0, "Use -v to show the changed fields, or --object NAME to show the fields of one object.")
+        alternative = ", or --object NAME to show the fields of one object" if has_object_option else ""
+        notes.insert(0, f"Use -v to show the changed fields{alternative}.")
     blocks = [
         [paint(result, "1"), *_format_highlights(impacts, paint)],
         *(

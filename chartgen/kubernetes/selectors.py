@@ -16,3 +16,8 @@ def list_unmatched_keys(labels: Mapping[str, Any], selector: Any) -> list[str]:
         if is_match != (operator in ("In", "Exists")):
             keys.append(key)
     return keys
+
+
+def matches_label_selector(selector: Any, labels: Mapping[str, Any]) -> bool:
+    """Return whether labels meet all requirements of a selector. An empty selector matches everything."""
+    return not list_unmatched_keys(labels, selector)

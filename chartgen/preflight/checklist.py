@@ -9,7 +9,7 @@ from chartgen.preflight.snapshot import NotReadError, Permission, Query, Snapsho
 
 CheckFunction: TypeAlias = Callable[[Installation, Snapshot], Iterable[Finding]]
 RequestLister: TypeAlias = Callable[[Installation], Iterable[Query | Permission]]
-Status: TypeAlias = Literal["passed", "warning", "failed", "not checked"]
+Status: TypeAlias = Literal["passed", "warning", "failed", "not checked", "ignored"]
 
 
 class Check(NamedTuple):
@@ -31,6 +31,8 @@ class CheckOutcome(NamedTuple):
     findings: tuple[Finding, ...] = ()
     # why the check could not finish, or ""
     obstacle: str = ""
+    # the number of findings that the user has ignored
+    ignored: int = 0
 
     @property
     def status(self) -> Status:
@@ -38,7 +40,9 @@ class CheckOutcome(NamedTuple):
             return "failed"
         if self.obstacle:
             return "not checked"
-        return "warning" if any(finding.severity == "warning" for finding in self.findings) else "passed"
+        if any(finding.severity == "warning" for finding in self.findings):
+            return "warning"
+        return "ignored" if self.ignored else "passed"
 
 
 def check(

@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 from chartgen import values
 from chartgen.chart import Chart
 from chartgen.chart.requirements import Requirements, derive_requirements
+from chartgen.diff.difference import UpgradeDiff
 from chartgen.findings import Finding, KeyPath, Span
 from chartgen.impact.object_diff import get_identity
 from chartgen.manifests import origin
@@ -31,6 +32,8 @@ class HelmRelease(NamedTuple):
     values: Mapping[str, Any] = {}
     # the values.yaml of the chart
     chart_values: Mapping[str, Any] = {}
+    # None if no revision has succeeded
+    deployed_revision: int | None = 1
 
 
 class Location(NamedTuple):
@@ -64,6 +67,8 @@ class Installation:
     documents: tuple[Document, ...]
     # checks use `existing` instead
     stored_release: HelmRelease | Unreadable | None = None
+    # the verdict of `diff`, for an upgrade
+    difference: UpgradeDiff | None = None
 
     @property
     def existing(self) -> HelmRelease | None:

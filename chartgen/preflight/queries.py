@@ -13,7 +13,7 @@ CLUSTER_WIDE_KINDS = (
     "MutatingWebhookConfiguration",
 )  # fmt: skip
 # listed in each namespace that the chart creates objects in
-NAMESPACED_KINDS = ("PersistentVolumeClaim", "ResourceQuota", "LimitRange", "StatefulSet", "EndpointSlice")
+NAMESPACED_KINDS = ("PersistentVolumeClaim", "ResourceQuota", "LimitRange", "StatefulSet")
 # the Cluster Autoscaler publishes its status here, even if it runs outside the cluster
 AUTOSCALER_STATUS = Query("ConfigMap", "kube-system", "cluster-autoscaler-status")
 

@@ -67,8 +67,9 @@ class Snapshot:
     # the objects that each query found; large kinds have only the fields that `trimming` keeps
     results: Mapping[Query, tuple[KubernetesObject, ...] | Unreadable] = field(default_factory=dict)
     permissions: Mapping[Permission, bool | Unreadable] = field(default_factory=dict)
-    # how the commands in hints start: kubectl, with the options that select this cluster
+    # how the commands in hints start: the program, with the options that select this cluster
     kubectl: str = "kubectl"
+    helm: str = "helm"
     # when the cluster was read
     time: datetime = field(default_factory=lambda: datetime.now(UTC))
 

@@ -44,6 +44,8 @@ class Build(NamedTuple):
     consul: str | None = None
     release: str | None = None
     namespace: str | None = None
+    # the kubeconfig context of the cluster
+    context: str | None = None
     kube_version: str | None = None
     strict: bool = True
     validate: bool = False

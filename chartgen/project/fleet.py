@@ -11,7 +11,7 @@ from contextlib import ExitStack, closing
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
-from typing import TypeVar
+from typing import Protocol, TypeVar
 
 from chartgen import optional_deps
 from chartgen.chart import atomic, publish
@@ -30,6 +30,16 @@ T = TypeVar("T")
 # Builds per batch, for a local process and for a remote worker. A batch reads shared files only once, but an interrupt
 # has to wait for the whole batch.
 _LOCAL_BATCH_SIZE, _REMOTE_BATCH_SIZE = 4, 8
+
+
+class ChartFindings(Protocol):
+    """Any result for one chart that has findings."""
+
+    @property
+    def build(self) -> Build: ...
+
+    @property
+    def findings(self) -> Sequence[Finding]: ...
 
 
 class SchedulerUnavailableError(Exception):
@@ -211,7 +221,7 @@ def _rebuild_chart(build: Build, template: Batch) -> BuildResult:
     return BuildResult(build, outcome.decision.collect_findings(template.selection), summarize_outcome(outcome))
 
 
-def merge_findings(results: Iterable[BuildResult | StalenessResult]) -> tuple[Finding, ...]:
+def merge_findings(results: Iterable[ChartFindings]) -> tuple[Finding, ...]:
     """Deduplicate the findings of several builds, and label each with the names of its charts.
 
     An unused ignore comment is reported only if it is unused in every chart that reads its file.

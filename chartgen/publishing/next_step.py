@@ -8,7 +8,7 @@ from chartgen.target import Target, resolve_target
 
 Action: TypeAlias = Literal["install", "upgrade", "diff"]
 # a first installation creates its release and namespace, so it may propose their names
-_PROPOSED_NAME = "consul"
+PROPOSED_NAME = "consul"
 
 
 class NextStep(NamedTuple):
@@ -23,8 +23,8 @@ class NextStep(NamedTuple):
         """Return the command line for a chart, with placeholders for an unknown Helm release name or namespace."""
         chart, target = shlex.quote(str(archive)), self.target
         if self.action == "install":
-            release = target.release if target.is_known("release") else _PROPOSED_NAME
-            namespace = target.namespace if target.is_known("namespace") else _PROPOSED_NAME
+            release = target.release if target.is_known("release") else PROPOSED_NAME
+            namespace = target.namespace if target.is_known("namespace") else PROPOSED_NAME
             return f"helm install {release} {chart} --namespace {namespace} --create-namespace"
         if self.action == "upgrade":
             # Helm reuses the previous values, and the new chart rejects values that are baked into it
@@ -35,7 +35,7 @@ class NextStep(NamedTuple):
         trailing_comment = "   # preview the upgrade" if comment else ""
         # the manifests tell `diff` the release name and namespace, but they are empty if the release does not exist
         release = (
-            f" --release {target.release}" if target.is_known("release") and target.release != _PROPOSED_NAME else ""
+            f" --release {target.release}" if target.is_known("release") and target.release != PROPOSED_NAME else ""
         )
         namespace = f" --namespace {target.namespace}" if target.is_known("namespace") else ""
         return f"{get_manifest} | chartgen diff - {chart}{release}{namespace}{values}{trailing_comment}"

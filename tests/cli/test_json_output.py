@@ -11,7 +11,7 @@ from chartgen.schema import bundled_paths
 from tests.support.commands import run_chartgen
 from tests.support.json_output import parse_json_output
 
-SHAPES = ("build", "values", "images", "explain", "rules", "diff", "verify", "index", "push")
+SHAPES = ("build", "values", "images", "explain", "rules", "diff", "verify", "index", "push", "preflight")
 BAD = "server:\n  replica: 3\n"
 # an even count, so that the output includes a warning
 GOOD = "server:\n  replicas: 2\n  extraLabels: null\n"

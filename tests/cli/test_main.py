@@ -107,7 +107,7 @@ def test_usage_error_suggests_a_fix(arguments: list[str], told: str) -> None:
 
 
 COMMANDS = (
-    "build", "check", "ci", "completion", "diff", "explain", "fix", "help", "images", "index", "init", "lsp", "migrate", "page", "push", "render", "rules", "runbook", "schema", "tidy", "values",
+    "build", "check", "ci", "completion", "diff", "explain", "fix", "help", "images", "index", "init", "lsp", "migrate", "page", "preflight", "push", "render", "rules", "runbook", "schema", "tidy", "values",
     "verify", "version",
 )  # fmt: skip
 

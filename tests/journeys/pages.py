@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from pathlib import Path
 
 from tests.cluster import programs as built
+from tests.support import fake_kubectl
 from tests.support.paths import ROOT
 
 # the folder in git, as it is on the main branch
@@ -85,6 +86,10 @@ def without_cluster(folder: Path) -> Reader:
         PROFILE=str(home / "profile.ps1"),
         BACKUP="backup.snap",
     )
-    for name in ("helm", "kubectl"):
-        reader.add_program(name, f'exec "{sys.executable}" -m tests.journeys.no_cluster {name} "$@"')
+    stand_in = f'exec "{sys.executable}" -m tests.journeys.no_cluster'
+    reader.add_program("helm", f'{stand_in} helm "$@"')
+    # `chartgen preflight` asks for the context, and then passes it to every call
+    for_preflight = f'exec "{sys.executable}" -S "{fake_kubectl.__file__}" "$NO_CLUSTER" "$@"'
+    patterns = f'"config view --minify"*|*" --context {fake_kubectl.CONTEXT}"'
+    reader.add_program("kubectl", f'case "$*" in {patterns}) {for_preflight};; esac\n{stand_in} kubectl "$@"')
     return reader

@@ -78,6 +78,7 @@ SETUP = {
     "docs/guides/multiple-charts.md, Select charts": f"{FLEET}chartgen build -q",
     "docs/guides/patches.md": f"{VALUES}{EXAMPLES}",
     "docs/guides/pod-settings.md": EXAMPLES,
+    "docs/guides/preflight.md": VALUES,
     "docs/guides/publishing.md": VALUES,
     "docs/guides/runbooks.md": VALUES,
     "docs/guides/terraform.md": VALUES,

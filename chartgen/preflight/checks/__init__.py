@@ -11,6 +11,10 @@ from chartgen.preflight.checklist import Check
 # the module and heading of each topic, in the order of the checklist; consecutive modules can share a heading
 TOPICS = {
     "cluster": "Cluster",
+    "openshift": "Cluster",
+    "crds": "Cluster",
+    "webhooks": "Cluster",
+    "release": "Helm release",
     # what must exist beforehand
     "secrets": "Secrets and certificates",
     "certificates": "Secrets and certificates",
@@ -19,6 +23,7 @@ TOPICS = {
     # where the pods will run
     "webhook_network": "Network",
     # what the upgrade will do
+    "upgrade": "Upgrade",
 }
 
 

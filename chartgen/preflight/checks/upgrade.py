@@ -1,0 +1,160 @@
+"""Check an upgrade: the verdict of `diff`, and what only the running cluster can tell."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from chartgen.diff.difference import UpgradeDiff
+from chartgen.findings import Finding
+from chartgen.findings.hints import suggest_command
+from chartgen.impact.consequences import Effect
+from chartgen.impact.effects import HARMFUL_CONSEQUENCES, Impact
+from chartgen.impact.servers import find_consul_container, find_workload, read_servers
+from chartgen.impact.upgrade_path import check_version_change
+from chartgen.kubernetes.accessors import get_map
+from chartgen.kubernetes.selectors import matches_label_selector
+from chartgen.preflight.checklist import check
+from chartgen.preflight.checks.crds import CRD
+from chartgen.preflight.installation import Installation, Location
+from chartgen.preflight.live_objects import format_names, get_labels
+from chartgen.preflight.snapshot import KubernetesObject, Query, Snapshot
+
+
+def _get_crd_deletion_query(impact: Impact) -> Query | None:
+    """Return the query for the objects that would be deleted with a CRD, or None for any other change."""
+    change = impact.change
+    if change.kind != CRD or change.old is None or change.what != "removed" or impact.consequence != "loses-data":
+        return None
+    return Query(f"{change.old['spec']['names']['kind']}.{change.old['spec']['group']}")
+
+
+def _index_crd_deletions(installation: Installation) -> dict[Query, Impact]:
+    impacts = installation.difference.impacts if installation.existing and installation.difference else ()
+    return {query: impact for impact in impacts if (query := _get_crd_deletion_query(impact))}
+
+
+def _locate_cause(impact: Impact) -> Location:
+    """Locate the first value that causes a change."""
+    causes = (*impact.change.causes, *(cause for field in impact.change.fields for cause in field.causes))
+    return next((Location(cause.path, (cause.span,)) for cause in causes if cause.span), Location())
+
+
+def _is_kept(impact: Impact, cluster: Snapshot) -> bool:
+    """Return whether someone has annotated the live CRD so that Helm does not delete it."""
+    query = Query(CRD, name=impact.change.name)
+    live = cluster.get_object(CRD, query.name) if cluster.can_read(query) else None
+    return get_map(get_map(live, "metadata"), "annotations").get("helm.sh/resource-policy") == "keep"
+
+
+def _list_crd_deletion_queries(installation: Installation) -> Iterator[Query]:
+    for query, impact in _index_crd_deletions(installation).items():
+        yield from (query, Query(CRD, name=impact.change.name))
+
+
+def dismiss_unused_crds(difference: UpgradeDiff, cluster: Snapshot) -> UpgradeDiff:
+    """Return the verdict of `diff` without the data loss that it assumes for CRDs that turn out to be empty or kept."""
+
+    def refine(impact: Impact) -> Impact:
+        query = _get_crd_deletion_query(impact)
+        if query is not None and _is_kept(impact, cluster):
+            return replace(impact, effects=(Effect("nothing", "the live CRD is annotated, so Helm keeps it"),))
+        if query is not None and cluster.can_read(query) and not cluster.list_objects(query.kind):
+            return replace(impact, effects=(Effect("reloads", "the cluster has no objects of this kind"),))
+        return impact
+
+    return replace(difference, impacts=tuple(map(refine, difference.impacts)))
+
+
+@check("The upgrade is accepted and keeps the data", applies=lambda installation: installation.existing)
+def check_upgrade_impact(installation: Installation, cluster: Snapshot) -> Iterator[Finding]:
+    """Report an upgrade that `diff` finds harmful. A deleted CRD is left to `check_deleted_crds`, if it can tell."""
+    if installation.difference is None:
+        return
+    difference = dismiss_unused_crds(installation.difference, cluster)
+    decided = {query for query in _index_crd_deletions(installation) if cluster.can_read(query)}
+    impacts = tuple(impact for impact in difference.impacts if _get_crd_deletion_query(impact) not in decided)
+    if reason := replace(difference, impacts=impacts).harm_reason:
+        harmful = (impact for impact in impacts if impact.consequence in HARMFUL_CONSEQUENCES)
+        yield next(map(_locate_cause, harmful), Location()).report("upgrade-unsafe", f"the upgrade is unsafe: {reason}")
+
+
+@check("Deleted CRDs have no objects", reads=_list_crd_deletion_queries, applies=_index_crd_deletions)
+def check_deleted_crds(installation: Installation, cluster: Snapshot) -> Iterator[Finding]:
+    """Report the custom resources that Kubernetes will delete together with their CRD."""
+    for query, impact in _index_crd_deletions(installation).items():
+        if not _is_kept(impact, cluster) and (objects := cluster.list_objects(query.kind)):
+            names = ("/".join(filter(None, map(data["metadata"].get, ("namespace", "name")))) for data in objects)
+            crd = impact.change.name
+            yield _locate_cause(impact).report(
+                "crd-in-use",
+                f"the upgrade will delete CRD {crd} and all its objects: {format_names(names)}",
+                hint=suggest_command(
+                    f"{cluster.kubectl} annotate crd {crd} helm.sh/resource-policy=keep --overwrite",
+                    "delete the objects if you no longer need them, or keep the CRD with ",
+                ),
+            )
+
+
+def _find_deployed_servers(installation: Installation) -> KubernetesObject | None:
+    return find_workload(installation.existing.objects, "StatefulSet", "server") if installation.existing else None
+
+
+def _find_live_servers(installation: Installation, cluster: Snapshot) -> KubernetesObject | None:
+    deployed = _find_deployed_servers(installation)
+    return deployed and cluster.get_object("StatefulSet", deployed["metadata"]["name"], installation.namespace)
+
+
+@check("The servers are healthy, and no rollout is in progress", applies=_find_deployed_servers)
+def check_server_health(installation: Installation, cluster: Snapshot) -> Iterator[Finding]:
+    """Report servers that are not ready or only partly updated. That is an error if the upgrade restarts them."""
+    if (live := _find_live_servers(installation, cluster)) is None:
+        return
+    name, replicas, status = live["metadata"]["name"], live["spec"].get("replicas", 1), get_map(live, "status")
+    ready, updated = status.get("readyReplicas", 0), status.get("updatedReplicas", 0)
+    restarts_servers = installation.difference is not None and any(
+        impact.change.title == f"StatefulSet/{name}" and impact.consequence == "restarts"
+        for impact in installation.difference.impacts
+    )
+    risk = "; restarting more servers can lose quorum" if restarts_servers and ready else ""
+    if ready < replicas:
+        selector = ",".join(f"{key}={value}" for key, value in get_map(live["spec"]["selector"], "matchLabels").items())
+        describe = f"{cluster.kubectl} describe pods --namespace {installation.namespace} --selector {selector}"
+        # without a ready server there is no quorum to lose, and the upgrade may be the repair
+        yield Location().report(
+            "servers-unhealthy",
+            f"{ready} of {replicas} servers are ready{risk}",
+            is_certain=bool(risk),
+            hint=suggest_command(describe, "repair the servers first. To see what is wrong, run "),
+        )
+    elif updated < replicas and restarts_servers:
+        partition = get_map(get_map(live["spec"], "updateStrategy"), "rollingUpdate").get("partition")
+        watch = f"{cluster.kubectl} rollout status statefulset/{name} --namespace {installation.namespace}"
+        yield Finding(
+            "rollout-unfinished",
+            f"the previous rollout has updated only {updated} of {replicas} servers, and this upgrade starts another",
+            hint=f"finish the rollout first: keep the running values, and lower server.updatePartition from {partition} to 0"
+            if partition
+            else suggest_command(watch, "finish the rollout first. To follow it, run "),
+        )
+
+
+@check(
+    "The running servers can move to the new Consul version",
+    reads=lambda installation: [Query("Pod", installation.namespace)],
+    applies=_find_deployed_servers,
+)
+def check_running_version(installation: Installation, cluster: Snapshot) -> Iterator[Finding]:
+    """Check the upgrade path from each image that server pods run but the release's manifest does not show."""
+    old = read_servers(installation.existing.objects if installation.existing else ())
+    new, live = read_servers(installation.objects), _find_live_servers(installation, cluster)
+    if old is None or new is None or live is None:
+        return
+    pods = cluster.list_objects("Pod", installation.namespace)
+    servers = (pod for pod in pods if matches_label_selector(live["spec"]["selector"], get_labels(pod)))
+    for image in sorted({str(find_consul_container(pod["spec"]).get("image")) for pod in servers} - {old.image}):
+        for advice in check_version_change(old._replace(image=image), new):
+            if advice.consequence in HARMFUL_CONSEQUENCES:
+                yield installation.locate_value("global.image", "server.image").report(
+                    "upgrade-unsafe",
+                    f"servers run {image}, which differs from the release's manifest: {advice.reason}",
+                    hint=" ".join(map(str, advice.steps)),
+                )

@@ -1,0 +1,65 @@
+"""Read a Helm release from the Secrets in which Helm stores its revisions."""
+
+import base64
+import gzip
+import json
+import os
+import zlib
+from collections.abc import Sequence
+
+from chartgen.findings import Rejected
+from chartgen.kubernetes import manifest_reader
+from chartgen.kubernetes.accessors import as_map, get_map
+from chartgen.preflight.installation import HelmRelease
+from chartgen.preflight.kubectl import Kubectl, KubectlError
+from chartgen.preflight.reader import list_items
+from chartgen.preflight.snapshot import KubernetesObject, Unreadable
+
+
+def read_helm_release(kubectl: Kubectl, name: str, namespace: str) -> HelmRelease | Unreadable | None:
+    """Return a release, or None if it does not exist."""
+    if (driver := os.environ.get("HELM_DRIVER", "")) not in ("", "secret", "secrets"):
+        return Unreadable(f"HELM_DRIVER is {driver}, but only releases in Secrets are supported")
+    selector = f"--selector=owner=helm,name={name},status!=superseded"
+    try:
+        answer = kubectl.read_json("get", "secrets", f"--namespace={namespace}", selector, "--output=json")
+    except KubectlError as error:
+        return Unreadable(str(error))
+    return decode_helm_release(list_items(answer))
+
+
+def decode_helm_release(secrets: Sequence[KubernetesObject]) -> HelmRelease | Unreadable | None:
+    """Decode the revision that `helm upgrade` starts from: the deployed one, or else the last one."""
+    if not secrets:
+        return None
+    revisions = sorted(secrets, key=_get_revision, reverse=True)
+    current = next((secret for secret in revisions if _get_label(secret, "status") == "deployed"), revisions[0])
+    corrupt = Unreadable(f"Secret {current['metadata']['name']} is corrupt")
+    try:
+        # Kubernetes and Helm each add a layer of Base64
+        packed = base64.b64decode(base64.b64decode(get_map(current, "data").get("release", "")))
+        record = as_map(json.loads(gzip.decompress(packed) if packed.startswith(b"\x1f\x8b") else packed))
+        manifest = str(record.get("manifest") or "")
+        objects = manifest_reader.parse_manifests("the release's manifest", manifest) if manifest.strip() else ()
+    except (ValueError, OSError, EOFError, zlib.error, Rejected):
+        return corrupt
+    if not (chart := get_map(record, "chart")):
+        return corrupt
+    return HelmRelease(
+        revision=_get_revision(revisions[0]),
+        status=_get_label(revisions[0], "status"),
+        chart_yaml=get_map(chart, "metadata"),
+        objects=tuple(objects),
+        values=get_map(record, "config"),
+        chart_values=get_map(chart, "values"),
+        deployed_revision=_get_revision(current) if _get_label(current, "status") == "deployed" else None,
+    )
+
+
+def _get_label(secret: KubernetesObject, name: str) -> str:
+    return str(get_map(secret["metadata"], "labels").get(name, ""))
+
+
+def _get_revision(secret: KubernetesObject) -> int:
+    label = _get_label(secret, "version")
+    return int(label) if label.isdecimal() else 0

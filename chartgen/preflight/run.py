@@ -1,0 +1,122 @@
+"""One preflight from start to end: connect, read the release, render, read the cluster, check."""
+
+from collections.abc import Callable
+from dataclasses import replace
+from typing import NamedTuple
+
+from chartgen.diff.difference import UpgradeDiff
+from chartgen.findings import Finding, KeyPath
+from chartgen.preflight import checklist, checks, helm_storage, queries, reader
+from chartgen.preflight.candidate import Candidate
+from chartgen.preflight.checklist import CheckOutcome
+from chartgen.preflight.checks.upgrade import dismiss_unused_crds
+from chartgen.preflight.helm_command import HelmCommand, plan_helm_command
+from chartgen.preflight.installation import HelmRelease, Installation, plan_installation
+from chartgen.preflight.kubectl import Connection, Kubectl
+from chartgen.preflight.snapshot import Snapshot, Unreadable
+from chartgen.publishing.next_step import PROPOSED_NAME
+from chartgen.secrets.findings import redact_findings
+from chartgen.target import Target, TargetCandidate, TargetOrigin
+from chartgen.target.inputs import inspect_manifests
+
+
+class PreflightResult(NamedTuple):
+    """The result of a preflight. If it could not start, there are only findings."""
+
+    findings: tuple[Finding, ...]
+    connection: Connection | None = None
+    kubernetes_version: str = ""
+    target: Target | None = None
+    # the outcomes of the checks, by the heading of their topic
+    outcomes: tuple[tuple[str, CheckOutcome], ...] = ()
+    # the verdict of `diff`, for an upgrade
+    difference: UpgradeDiff | None = None
+    # None if it is unknown whether the release exists
+    helm_command: HelmCommand | None = None
+    # the input, with what the running release says about its target
+    candidate: Candidate | None = None
+
+
+def run_preflight(
+    candidate: Candidate, kubectl: Kubectl, on_connect: Callable[[Connection], object] = lambda _: None
+) -> PreflightResult:
+    """Check a candidate against a cluster. Raise `Rejected` if the values are invalid or the cluster is unreachable."""
+    target = _resolve_target(candidate)
+    # invalid values are reported without waiting for a cluster
+    chart, checked = candidate.compile_chart(target)
+    connection = kubectl.find_connection()
+    on_connect(connection)
+    cluster_reader = reader.connect_to_cluster(kubectl.pin_context(connection), connection)
+    stored = helm_storage.read_helm_release(cluster_reader.kubectl, target.release, target.namespace)
+    # `helm uninstall --keep-history` leaves a record, but no objects
+    has_history = isinstance(stored, HelmRelease) and stored.status == "uninstalled"
+    stored = None if has_history else stored
+    difference = None
+    rejected_keys: tuple[KeyPath, ...] = ()
+    if isinstance(stored, HelmRelease):
+        if candidate.follows_release:
+            running = inspect_manifests(stored.objects)._replace(release=None, namespace=None)
+            candidate = candidate._replace(options=candidate.options.with_target_candidates(running))
+        target = replace(_resolve_target(candidate), install_values=stored.values)
+        chart, checked = candidate.compile_chart(target)
+        difference, rejected_keys = candidate.assess_upgrade(stored, target)
+    with chart.target.use_consul():
+        installation = plan_installation(chart, checked.expanded, target.release, target.namespace, stored)
+        installation = replace(installation, difference=difference)
+        cluster = cluster_reader.read_snapshot(queries.list_requests(checks.list_checks(), installation))
+        cluster = replace(cluster, kubectl=kubectl.format_program("kubectl"), helm=kubectl.format_program("helm"))
+        outcomes = _run_checklist(installation, cluster, checked.selection.record_and_select)
+    # the findings about a built chart's values were reported when it was built
+    findings = [*(() if candidate.path else checked.findings)]
+    findings += (finding for _, outcome in outcomes for finding in outcome.findings)
+    findings += filter(checked.selection.record_and_select, _report_obstacles(outcomes, installation))
+    return PreflightResult(
+        redact_findings(findings, data=[chart.values]),
+        connection,
+        cluster.version,
+        target,
+        tuple(outcomes),
+        difference and dismiss_unused_crds(difference, cluster),
+        None
+        if isinstance(stored, Unreadable)
+        else plan_helm_command(candidate, installation, cluster, rejected_keys, has_history=has_history),
+        candidate,
+    )
+
+
+def _resolve_target(candidate: Candidate) -> Target:
+    """Return the target, with the release name and namespace that `build` proposes as the defaults."""
+    proposed = TargetCandidate(TargetOrigin.DEFAULT, release=PROPOSED_NAME, namespace=PROPOSED_NAME)
+    return candidate.options.with_target_candidates(proposed).resolve_target(candidate.loaded.sources)
+
+
+def _run_checklist(
+    installation: Installation, cluster: Snapshot, is_selected: Callable[[Finding], bool]
+) -> list[tuple[str, CheckOutcome]]:
+    """Run all checks, and keep the findings that the user has not ignored."""
+    outcomes = []
+    for module, heading in checks.TOPICS.items():
+        for outcome in checklist.run_checks(checks.list_checks(module), installation, cluster):
+            selected = tuple(filter(is_selected, outcome.findings))
+            outcomes.append(
+                (heading, outcome._replace(findings=selected, ignored=len(outcome.findings) - len(selected)))
+            )
+    return outcomes
+
+
+def _report_obstacles(outcomes: list[tuple[str, CheckOutcome]], installation: Installation) -> list[Finding]:
+    """Report the checks that could not finish, so that every report format and --fail-on sees them."""
+    titles: dict[str, list[str]] = {}
+    for _, outcome in outcomes:
+        if outcome.obstacle:
+            titles.setdefault(outcome.obstacle, []).append(outcome.title)
+    findings = [
+        Finding("not-checked", f"{obstacle}. Not checked: {'; '.join(skipped)}") for obstacle, skipped in titles.items()
+    ]
+    if isinstance(installation.stored_release, Unreadable):
+        message = (
+            f"cannot tell whether this is an install or an upgrade, because Helm release {installation.release} "
+            f"in namespace {installation.namespace} is unreadable: {installation.stored_release.reason}"
+        )
+        findings.append(Finding("release-unreadable", message))
+    return findings
