@@ -475,6 +475,26 @@ advice:
     - Before the upgrade, switch every program that calls the agent on its node (ports 8500 to 8502) to the servers.
     source: "Consul on Kubernetes: Upgrading to Consul Dataplane"
 
+  # `chartgen/diff/mesh_workloads.py` chooses the next two rows, and adds a step for each finding
+  manifests-invalid:
+    consequence: loses-data
+    label: breaks workloads or Consul resources
+    about: manifests
+    reason: >-
+      $objects will be invalid after the upgrade. Running pods are affected when they are next replaced$caveat
+    steps:
+    - Apply the corrected manifests before the upgrade, or keep the old values.
+    source: chartgen's manifest checks; run `chartgen explain CODE`
+
+  manifests-affected:
+    consequence: reloads
+    label: may affect workloads or Consul resources
+    about: manifests
+    reason: $objects may work differently after the upgrade$caveat
+    steps:
+    - Review each finding before the upgrade.
+    source: chartgen's manifest checks; run `chartgen explain CODE`
+
   mesh-disabled:
     consequence: loses-data
     label: breaks the service mesh

@@ -23,7 +23,7 @@ OPTION_GROUPS = {
     "Cluster": ("context", "kubeconfig", "timeout"),
     "Running release": ("baseline", "release", "namespace"),
     "Charts in chartgen.yaml": ("charts", "chart_name", "chart_names", "changed_since", "shard", "scheduler"),
-    "Checks": ("kube_version", "strict", "validate", "select", "ignore", "fail_on", "exit_zero", "check"),
+    "Checks": ("manifests", "kube_version", "strict", "validate", "select", "ignore", "fail_on", "exit_zero", "check"),
     "Output": ("format", "file", "quiet", "verbose", "color", "help"),
 }  # fmt: skip
 # a command with at most this many parameters lists its options without groups

@@ -14,6 +14,7 @@ from chartgen.cli import options as common
 from chartgen.cli.build_file import resolve_single_chart
 from chartgen.cli.chart_options import COMPARED_CHARTS_OPTION
 from chartgen.cli.command import command, format_command_line
+from chartgen.cli.diff_manifests import ManifestAdvisor
 from chartgen.cli.exit_codes import FINDINGS, SUCCESS
 from chartgen.cli.install_values import check_install_values, install_values_option, require_install_values
 from chartgen.cli.output import Output
@@ -54,6 +55,11 @@ from chartgen.values.inputs import ValuesArguments
     "--object", "objects", multiple=True, metavar="NAME",
     help="Show the changed fields of this object, such as Service/consul-ui. Accepts globs; can be repeated.",
 )  # fmt: skip
+@click.option(
+    "--manifests", multiple=True, metavar="PATH", type=click.Path(),
+    help="List the workloads and Consul resources in this file or directory that the upgrade will break. Can be "
+    "repeated.  [default: from chartgen.yaml]",
+)  # fmt: skip
 @click.option("--spelling", is_flag=True, help="Include formatting-only differences.")
 @click.option(
     "--fail-on", type=click.Choice(gate.LEVELS), default="never", show_default=True,
@@ -72,6 +78,7 @@ def diff(
     target_flags: TargetCandidate,
     ignore: Sequence[str],
     objects: Sequence[str],
+    manifests: Sequence[str],
     spelling: bool,
     fail_on: str,
     chart_names: Sequence[str],
@@ -93,6 +100,7 @@ def diff(
       chartgen diff charts/consul-1.3.0.tgz values.yaml --fail-on refused
       chartgen diff consul-2.1.1.tgz,values.yaml values.yaml
       helm get manifest consul -n consul | chartgen diff - values.yaml
+      chartgen diff old.yaml new.yaml --manifests apps/
       chartgen diff main.yaml values.yaml --format markdown --output-file comment.md
       chartgen diff --chart consul-production
       chartgen diff --changed-since origin/main
@@ -107,7 +115,13 @@ def diff(
                 )
             format_details = partial(_format_chart_details, output, objects, spelling=spelling)
             return diff_changed_charts.compare_changed_charts(
-                build_file, chart_names, changed_since, fail_on, format_details, output
+                build_file,
+                chart_names,
+                changed_since,
+                fail_on,
+                format_details,
+                output,
+                ManifestAdvisor(build_file, manifests),
             )
         if chart_names:
             if old is not None:
@@ -119,6 +133,7 @@ def diff(
             gaps: list[Finding] = []
         else:
             old, new = _resolve_state_arguments(old, new, inputs, has_revision=changed_since is not None)
+            builds = [*TargetFinder(build_file).find_builds(comparison.list_state_paths(new))]
             if any(map(comparison.has_assignment_before_file, (old, new))):
                 output.info("warning: KEY=VALUE overrides every file, including later ones; put it after the files")
             options = Options(**compiling._asdict(), selection=build_file.selection, transforms=adjustments.load())
@@ -138,10 +153,13 @@ def diff(
                 )
         if fail_on != "never":
             require_install_values(old_state, new_state)
+        target = new_state.target
+        result = upgrade.assess_upgrade(comparison.compare_states(old_state, new_state, target), old_state, new_state)
+        result = ManifestAdvisor(build_file, manifests).add_advice(
+            result, old_state, new_state, builds[-1:] if chart_names else builds
+        )
     # without --fail-on, the comparison is shown with a note
     gaps = gaps if fail_on != "never" else []
-    target = new_state.target
-    result = upgrade.assess_upgrade(comparison.compare_states(old_state, new_state, target), old_state, new_state)
     _print_difference(result, old_state, new_state, gaps, output, objects, spelling=spelling)
     if gaps:
         return FINDINGS

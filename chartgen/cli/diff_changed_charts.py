@@ -11,6 +11,7 @@ from typing import Any
 from chartgen import diff
 from chartgen.cli.build_file import apply_command_line_options, load_project_charts, open_revision, select_charts
 from chartgen.cli.chart_options import ChartSelection, is_project_run
+from chartgen.cli.diff_manifests import ManifestAdvisor
 from chartgen.cli.exit_codes import FINDINGS, SUCCESS
 from chartgen.cli.output import Output
 from chartgen.cli.target import print_chart_targets
@@ -42,6 +43,7 @@ def compare_changed_charts(
     fail_on: str,
     format_details: Callable[[UpgradeDiff], Any],
     output: Output,
+    advisor: ManifestAdvisor,
 ) -> int:
     """Compare the charts that a branch changes, print the result, and return the exit code."""
     revision, warnings = open_revision(since)
@@ -53,7 +55,7 @@ def compare_changed_charts(
     selected_names = {build.name for build in selected.builds}
 
     comparer = _RevisionComparer(
-        revision, groups.abbreviate_revision(since), build_file.selection, changes.old_errors, format_details
+        revision, groups.abbreviate_revision(since), build_file.selection, changes.old_errors, format_details, advisor
     )
     charts = [*comparer.compare_pairs([pair for pair in changes.changed if pair.new.name in selected_names])]
     charts += [ChartChange(old.name, "removed", "loses-data") for old in changes.removed if old.name in selected_names]
@@ -79,9 +81,10 @@ class _RevisionComparer:
         selection: Selection,
         old_errors: Sequence[Finding],
         format_details: Callable[[UpgradeDiff], Any],
+        advisor: ManifestAdvisor,
     ) -> None:
         self._revision, self._since, self._selection = revision, since, selection
-        self._old_errors, self._format_details = old_errors, format_details
+        self._old_errors, self._format_details, self._advisor = old_errors, format_details, advisor
         self._files, self._old_files = ValuesFiles(DiskFiles()), ValuesFiles(revision)
         self._revision_targets = RevisionTargets(revision)
         self._failures: list[BuildResult] = []
@@ -118,6 +121,7 @@ class _RevisionComparer:
             return ChartChange(build.name, "unknown")
         changes = diff.compare_objects(old_state, new_state, new_state.target)
         difference = upgrade.assess_upgrade(changes, old_state, new_state)
+        difference = self._advisor.add_advice(difference, old_state, new_state, [build])
         chart = groups.summarize_chart_change(build.name, difference, groups.list_changed_values(new_state, old_state))
         chart = chart._replace(details=self._format_details(difference))
         return chart if old.name == build.name else chart._replace(what="new", is_changed=True, old_name=old.name)

@@ -1,7 +1,9 @@
 """Provide code actions for findings: safe fixes and ignore comments."""
 
 import re
+from bisect import bisect_left
 from collections.abc import Callable, Collection, Iterator, Sequence
+from dataclasses import replace
 from difflib import SequenceMatcher
 from functools import cache
 from itertools import accumulate, takewhile
@@ -14,6 +16,8 @@ from chartgen.lsp import diagnostics
 from chartgen.lsp.analysis import DocumentAnalysis
 from chartgen.lsp.deployment_actions import DocumentFixer
 from chartgen.lsp.text import DocumentText
+from chartgen.lsp.tolerant_reader import PartialParse
+from chartgen.mesh.reader import split_documents
 from chartgen.rewrite import fix, safety
 
 FIX_ALL = "source.fixAll.chartgen"
@@ -44,6 +48,37 @@ def list_code_actions(
     if is_wanted and _is_kind_requested(FIX_ALL, only) and (edit := make_fix_all_edit(analysis, analyze)) is not None:
         actions.append(lsp.CodeAction("Apply all safe fixes", kind=FIX_ALL, edit=edit))
     return actions
+
+
+def list_manifest_actions(
+    analysis: DocumentAnalysis, selection: lsp.Range, only: Sequence[str], analyze: Analyzer
+) -> list[lsp.CodeAction]:
+    """Return a quick fix and an ignore comment for each manifest finding in a range."""
+    actions: list[lsp.CodeAction] = []
+    # the text was not read as values, which may have skipped lines
+    analysis = replace(analysis, parsed=PartialParse(None, analysis.text.text))
+    for finding in analysis.manifest_findings if _is_kind_requested(lsp.CodeActionKind.QuickFix, only) else ():
+        if not _is_in_range(analysis, finding.spans[0], selection):
+            continue
+        if finding.fix and (edit := _make_workspace_edit(analysis, _fix_manifest(analysis.text, finding, finding.fix))):
+            description = fix.describe_fix(finding.fix)
+            title = description[0].upper() + description[1:]
+            actions.append(_make_quick_fix(title, edit, analysis, finding, is_preferred=True))
+        # JSON has no comments
+        if not analysis.text.text.lstrip("\ufeff \r\n").startswith("{"):
+            actions += _iter_working_ignore_action(analysis, finding, analyze)
+    return actions
+
+
+def _fix_manifest(text: DocumentText, finding: Finding, candidate: Fix) -> str:
+    """Return the text with a fix applied to the YAML document that the finding is in."""
+    documents = [*split_documents("", text.text)]
+    index = bisect_left(documents, finding.spans[0].line, key=lambda document: document.line_offset) - 1
+    parts = [document.text for document in documents]
+    fixed = fix.apply_fixes(parts[index], [candidate])
+    if fixed == parts[index]:
+        return text.text
+    return _restore_line_endings_and_bom(text, "".join((*parts[:index], fixed, *parts[index + 1 :])))
 
 
 def _is_kind_requested(kind: str, only: Sequence[str]) -> bool:
@@ -131,6 +166,13 @@ def _iter_ignore_actions(analysis: DocumentAnalysis, finding: Finding, analyze: 
         or not analysis.is_consul_values
     ):
         return
+    yield from _iter_working_ignore_action(analysis, finding, analyze)
+
+
+def _iter_working_ignore_action(
+    analysis: DocumentAnalysis, finding: Finding, analyze: Analyzer
+) -> Iterator[lsp.CodeAction]:
+    """Yield an action for the first ignore comment that suppresses the finding, if there is one."""
     for label, text in _propose_ignore_comments(analysis.text, _find_comment_line(analysis, finding), finding.code):
         if _is_suppressed(finding, analyze(text)):
             if edit := _make_workspace_edit(analysis, text):
@@ -143,7 +185,7 @@ def _is_suppressed(finding: Finding, after: DocumentAnalysis) -> bool:
     codes = {other.code for other in after.findings}
     return not codes & _IGNORE_COMMENT_CODES and not any(
         (other.code, other.path, other.message) == (finding.code, finding.path, finding.message)
-        for other in after.findings
+        for other in (*after.findings, *after.manifest_findings)
     )
 
 

@@ -180,6 +180,8 @@ class DocumentAnalysis:
     # set if the findings come from deployments; replaces `release`, together with `options`
     deployments: DocumentDeployments | None = None
     options: Options = field(default_factory=Options)
+    # the findings about the workloads and Consul resources in the document
+    manifest_findings: tuple[Finding, ...] = ()
 
     def find_key(self, path: KeyPath) -> KeySchema | None:
         """Return the schema of the key at a path (the whole document for an empty path), or None."""

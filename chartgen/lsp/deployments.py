@@ -71,7 +71,7 @@ class DeploymentIndex:
 
         `texts` holds the unsaved text of the open documents.
         """
-        if (on_disk := self._load_repository(file, roots)) is None:
+        if (on_disk := self.load_repository(file, roots)) is None:
             return None
         name = on_disk.repository.normalize(file)
         if not _is_deployment_file(on_disk, name, texts[file]):
@@ -105,7 +105,7 @@ class DeploymentIndex:
                 self._repositories[root] = snapshot._replace(repository=snapshot.repository.overlay(changed))
         self._narrowed.clear()
 
-    def _load_repository(self, file: Path, roots: Sequence[Path]) -> Snapshot | None:
+    def load_repository(self, file: Path, roots: Sequence[Path]) -> Snapshot | None:
         """Return the cached snapshot of the repository that contains a file, or None outside a project."""
         root = next((root for root in roots if file.is_relative_to(root)), None)
         git_root = find_git_root(file.parent)

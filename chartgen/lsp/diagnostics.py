@@ -24,7 +24,7 @@ _SEVERITIES = {
 def list_diagnostics(analysis: DocumentAnalysis) -> list[lsp.Diagnostic]:
     """Return the document's diagnostics: findings located in it or without a location, and deprecation hints."""
     diagnostics = []
-    for finding in report.sort_by_location(analysis.findings):
+    for finding in report.sort_by_location((*analysis.findings, *analysis.manifest_findings)):
         local_span = find_local_span(analysis, finding)
         if local_span is None and any(span.line for span in finding.spans):
             continue

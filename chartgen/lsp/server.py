@@ -7,6 +7,8 @@ import logging
 import os
 import sys
 from collections.abc import Awaitable, Callable, Iterable
+from dataclasses import replace
+from functools import partial
 from pathlib import Path
 from typing import Any, TypeVar
 
@@ -26,6 +28,7 @@ from chartgen.lsp.analysis import (
     parse_client_settings,
 )
 from chartgen.lsp.deployments import DeploymentIndex
+from chartgen.lsp.manifests import ManifestChecker
 from chartgen.lsp.text import DocumentText
 from chartgen.schema import consul_versions
 from chartgen.version import __version__
@@ -44,6 +47,7 @@ class ValuesLanguageServer(LanguageServer):
         self.documents: dict[str, DocumentAnalysis | None] = {}
         self.settings = ClientSettings()
         self.deployments = DeploymentIndex()
+        self.manifests = ManifestChecker()
         self._pending_checks: dict[str, asyncio.TimerHandle] = {}
 
     def list_roots(self) -> list[Path]:
@@ -93,11 +97,17 @@ class ValuesLanguageServer(LanguageServer):
             self.deployments.find_deployments(file, roots, {**open_texts, file: source}) if file.is_absolute() else None
         )
         context = find_project_context(file, roots)
-        return analyze_document(text, context, self.settings, self.documents.get(uri), deployments)
+        analysis = analyze_document(text, context, self.settings, self.documents.get(uri), deployments)
+        if not declarations.has_object_keys(source):
+            return analysis
+        snapshot = self.deployments.load_repository(file, roots) if file.is_absolute() else None
+        findings = self.manifests.check(file, {**open_texts, file: source}, snapshot, context, self.settings)
+        return replace(analysis, manifest_findings=findings)
 
     def refresh_files(self, changed_uris: Iterable[str]) -> None:
         """Check all open documents again after files have changed on disk."""
         self.deployments.refresh_snapshots([Path(path) for uri in changed_uris if (path := uris.to_fs_path(uri))])
+        self.manifests = ManifestChecker()
         self.schedule_all_checks()
 
     async def request_settings(self) -> None:
@@ -219,11 +229,13 @@ def text_document_completion(analysis: DocumentAnalysis, params: lsp.CompletionP
 )
 @wrap_document_handler
 def code_action(analysis: DocumentAnalysis, params: lsp.CodeActionParams) -> list[lsp.CodeAction]:
-    if not analysis.is_consul_values and analysis.deployments is None:
-        return []
     uri = params.text_document.uri
     only = [str(getattr(kind, "value", kind)) for kind in params.context.only or ()]
-    return actions.list_code_actions(analysis, params.range, only, lambda text: server.analyze_text(uri, text))
+    analyze = partial(server.analyze_text, uri)
+    found = actions.list_manifest_actions(analysis, params.range, only, analyze)
+    if analysis.is_consul_values or analysis.deployments is not None:
+        found += actions.list_code_actions(analysis, params.range, only, analyze)
+    return found
 
 
 @server.feature(lsp.TEXT_DOCUMENT_DEFINITION)

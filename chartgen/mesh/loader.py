@@ -22,6 +22,8 @@ _MAX_PATCH_DEPTH = 2
 
 # returns a file's text, or None if there is no such file; raises `Rejected` if the file is unreadable
 TextReader = Callable[[str], str | None]
+# `read_manifests`, or a version of it with a cache
+Parser = Callable[[str, str], ManifestFile]
 
 
 class ManifestSet(NamedTuple):
@@ -31,23 +33,22 @@ class ManifestSet(NamedTuple):
     groups: Sequence[Sequence[MeshObject]] = ()
     files: Sequence[ManifestFile] = ()
 
-    def list_objects(self) -> list[MeshObject]:
-        return [object_ for group in self.groups for object_ in group]
 
-
-def load_manifests(names: Iterable[str], read_text: TextReader, *, only_mesh: bool = False) -> ManifestSet:
+def load_manifests(
+    names: Iterable[str], read_text: TextReader, *, only_mesh: bool = False, parse: Parser = read_manifests
+) -> ManifestSet:
     """Load files, given as normalized paths. Each kustomization that no other one includes becomes a group.
 
     With `only_mesh`, skip the files and kustomizations that do not mention Consul and cannot affect those that do.
     """
-    return _Loader(read_text, only_mesh).load([*dict.fromkeys(names)])
+    return _Loader(read_text, parse, only_mesh).load([*dict.fromkeys(names)])
 
 
 class _Loader:
     """The state of one call of `load_manifests`."""
 
-    def __init__(self, read_text: TextReader, only_mesh: bool) -> None:
-        self._read, self._only_mesh = read_text, only_mesh
+    def __init__(self, read_text: TextReader, parse: Parser, only_mesh: bool) -> None:
+        self._read, self._parse, self._only_mesh = read_text, parse, only_mesh
         self._texts: dict[str, str | None] = {}
         self._files: dict[str, ManifestFile] = {}
         self._builder = KustomizeBuilder(self._read_text, self._load_file)
@@ -87,7 +88,7 @@ class _Loader:
     def _load_file(self, name: str) -> ManifestFile:
         text = self._read_text(name)
         if name not in self._files and text is not None and has_objects(text):
-            self._files[name] = read_manifests(name, text)
+            self._files[name] = self._parse(name, text)
         return self._files.get(name) or ManifestFile(name)
 
     def _has_mesh_marker(self, name: str) -> bool:

@@ -100,6 +100,14 @@ class MeshObject:
         """Return the map at a path of the pod template, such as `metadata`, `labels`, or an empty map."""
         return {} if self.pod_path is None else self.get_map(*self.pod_path, *path)
 
+    def is_in_file(self, name: str) -> bool:
+        """Return whether a file defines or patches the object."""
+        return any(document is not None and document.name == name for document in (self.document, *self.patches))
+
+    def is_as_written(self, path: KeyPath) -> bool:
+        """Return whether kustomize leaves the value at a path as the object's manifest has it."""
+        return self.written is None or bool(self.written.get(*path) == self.get(*path))
+
     def locate(self, path: KeyPath, *, at_value: bool = False) -> Span:
         """Return the location of the key or value at a path. The location of a live object is its name."""
         if self.document is None:

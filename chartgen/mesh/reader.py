@@ -39,7 +39,7 @@ def read_manifests(name: str, text: str) -> ManifestFile:
     objects: list[MeshObject] = []
     findings: list[Finding] = []
     documents: list[Document] = []
-    for document in _split_documents(name, text):
+    for document in split_documents(name, text):
         try:
             objects += _iter_objects(document.parse().data, document, ())
             documents.append(document)
@@ -61,12 +61,13 @@ def has_objects(text: str) -> bool:
 
 def iter_valid_objects(text: str) -> Iterator[MeshObject]:
     """Yield the objects of the documents that can be parsed, parsing only as many documents as needed."""
-    for document in _split_documents("", text):
+    for document in split_documents("", text):
         with suppress(Rejected):
             yield from _iter_objects(document.parse().data, document, ())
 
 
-def _split_documents(name: str, text: str) -> Iterator[Document]:
+def split_documents(name: str, text: str) -> Iterator[Document]:
+    """Yield each document of a text, with LF line endings."""
     text = text.removeprefix("\ufeff").replace("\r\n", "\n")
     separator = _JSON_DOCUMENT_START if text.startswith("{") and "\n---" not in text else _DOCUMENT_START
     starts = (match.start() for match in separator.finditer(text))

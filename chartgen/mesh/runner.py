@@ -40,12 +40,17 @@ def check_text(text: str, installation: Installation, name: str = "manifests.yam
     return [*file.findings, *(entry.finding for entry in check_objects(ObjectSet(file.objects), installation).findings)]
 
 
-def check_groups(groups: Sequence[Sequence[MeshObject]], installation: Installation) -> MeshResult:
-    """Check each group of objects on its own.
+def check_groups(
+    groups: Sequence[Sequence[MeshObject]], installation: Installation, only_file: str | None = None
+) -> MeshResult:
+    """Check each group of objects on its own: all of its objects, or only those that `only_file` defines or patches.
 
     What one group lacks may be in another, so a warning is kept only if it also holds with the objects of all groups.
     """
-    results = [check_objects(ObjectSet(group), installation) for group in groups]
+    results = []
+    for group in groups:
+        if subjects := [object_ for object_ in group if only_file is None or object_.is_in_file(only_file)]:
+            results.append(check_objects(ObjectSet(group), installation, subjects))
     findings = [entry for result in results for entry in result.findings]
     if len(groups) > 1 and (doubted := {entry.object: None for entry in findings if entry.finding.severity != "error"}):
         everything = ObjectSet(object_ for group in groups for object_ in group)
@@ -157,7 +162,9 @@ def _make_finding(code: str, weight: Weight, object_: MeshObject, problem: Probl
         found=problem.found,
         expected=problem.expected,
         hint=problem.hint,
-        fix=_move_fix_to_document(problem.fix, object_) if problem.fix and not object_.patches else None,
+        fix=_move_fix_to_document(problem.fix, object_)
+        if problem.fix and object_.is_as_written(problem.fix.path)
+        else None,
     )
 
 
