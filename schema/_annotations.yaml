@@ -15,6 +15,23 @@ types:
   tls-version:
     expected: TLS_AUTO, or one of TLSv1_0 to TLSv1_3
     choices: [TLS_AUTO, TLSv1_0, TLSv1_1, TLSv1_2, TLSv1_3]
+  cipher-suites:
+    expected: "cipher suites such as TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256, separated by commas"
+    suggestions:
+      - TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA
+      - TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256
+      - TLS_ECDHE_ECDSA_WITH_AES_256_CBC_SHA
+      - TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384
+      - TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256
+      - TLS_ECDHE_RSA_WITH_AES_128_CBC_SHA
+      - TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256
+      - TLS_ECDHE_RSA_WITH_AES_256_CBC_SHA
+      - TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384
+      - TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256
+      - TLS_RSA_WITH_AES_128_CBC_SHA
+      - TLS_RSA_WITH_AES_128_GCM_SHA256
+      - TLS_RSA_WITH_AES_256_CBC_SHA
+      - TLS_RSA_WITH_AES_256_GCM_SHA384
   unsigned: {expected: an integer of 0 or more without a sign or unit}
   count: {expected: an integer of 0 or more without a unit, minimum: 0}
   replicas: {expected: an integer of 1 or more, minimum: 1}
@@ -634,6 +651,9 @@ placements:
         can_be_empty: true
       api-gateway.consul.hashicorp.com/tls_cipher_suites:
         description: Comma-separated cipher suites for TLS 1.2 and older.
+        type: cipher-suites
+        if_invalid: failed
+        can_be_empty: true
       api-gateway-custom.consul.hashicorp.com/tls_min_version:
         description: >-
           Oldest TLS version that the listener accepts, on a Gateway of the API group `consul.hashicorp.com`.
@@ -649,6 +669,9 @@ placements:
       api-gateway-custom.consul.hashicorp.com/tls_cipher_suites:
         description: >-
           Comma-separated cipher suites for TLS 1.2 and older, on a Gateway of the API group `consul.hashicorp.com`.
+        type: cipher-suites
+        if_invalid: failed
+        can_be_empty: true
       api-gateway.consul.hashicorp.com/tls_sds_cluster_name:
         description: Envoy cluster of the SDS server that provides certificates. Requires `tls_sds_cert_resource`.
         since: "2.0"

@@ -19,7 +19,7 @@ from pygls.exceptions import JsonRpcInvalidParams
 from pygls.lsp.server import LanguageServer
 
 from chartgen.discovery import declarations
-from chartgen.lsp import actions, completion, diagnostics, hover, navigation, outline
+from chartgen.lsp import actions, annotations, completion, diagnostics, hover, navigation, outline
 from chartgen.lsp.analysis import (
     ClientSettings,
     DocumentAnalysis,
@@ -206,7 +206,7 @@ def text_document_hover(analysis: DocumentAnalysis, params: lsp.HoverParams) -> 
     line, column = analysis.text.to_line_and_column(analysis.text.to_offset(params.position))
     result = hover.describe_key_at(analysis, line, column)
     if result is None:
-        return None
+        return annotations.describe_annotation_at(analysis.text, analysis.text.to_offset(params.position))
     markdown, span = result
     return lsp.Hover(lsp.MarkupContent(lsp.MarkupKind.Markdown, markdown), analysis.text.convert_span(span))
 
@@ -220,6 +220,7 @@ def text_document_completion(analysis: DocumentAnalysis, params: lsp.CompletionP
         capability = "text_document.completion.completion_item.snippet_support"
         snippet = bool(get_capability(server.client_capabilities, capability))
         items = completion.list_completions(analysis, analysis.text.to_offset(params.position), snippet=snippet)
+    items = items or annotations.list_annotation_completions(analysis.text, analysis.text.to_offset(params.position))
     return lsp.CompletionList(is_incomplete=False, items=items)
 
 

@@ -30,6 +30,8 @@ def is_valid_value(text: str, value_type: ValueType, object_: MeshObject, pod: P
     if value_type.minimum is not None:
         number = strconv.parse_decimal(text)
         return number is not None and value_type.minimum <= number <= (value_type.maximum or number)
+    if value_type.name == "cipher-suites":
+        return all(suite.strip() in value_type.suggestions for suite in text.split(","))
     if value_type.name == "service-port":
         names = (as_map(port).get("name") for _, port in object_.iter_items("spec", "ports"))
         return strconv.parse_integer_literal(text) is not None or text in names

@@ -7,6 +7,7 @@ from chartgen.findings import KeyPath
 from chartgen.kubernetes.accessors import as_map, get_map, iter_list_items
 from chartgen.kubernetes.formats import parse_quantity
 from chartgen.kubernetes.pod_template import find_pod_template_path
+from chartgen.kubernetes.selectors import list_unmatched_keys
 from chartgen.manifests.pod_security import PodSecurityLevel, find_pod_security_level
 from chartgen.values import tree
 
@@ -186,11 +187,4 @@ def _get_request(container: Mapping[str, Any], resource: str) -> float:
 
 def is_selected(labels: Mapping[str, Any], selector: Any) -> bool:
     """Return whether a LabelSelector matches the labels. A missing selector matches nothing."""
-    if not isinstance(selector, dict) or not get_map(selector, "matchLabels").items() <= labels.items():
-        return False
-    for _, expression in iter_list_items(selector, "matchExpressions"):
-        key, operator = expression.get("key"), expression.get("operator")
-        is_match = labels.get(key) in (expression.get("values") or ()) if operator in ("In", "NotIn") else key in labels
-        if is_match != (operator in ("In", "Exists")):
-            return False
-    return True
+    return isinstance(selector, dict) and not list_unmatched_keys(labels, selector)

@@ -29,16 +29,16 @@ def injection_skipped(workload: MeshObject, context: MeshContext) -> Iterator[Pr
     pod = get_pod(workload, context)
     containers = (*pod.iter_containers(), *pod.iter_containers("initContainers"))
     has_sidecar = any(str(container.get("name")).startswith(SIDECAR) for _, container in containers)
-    has_status = bool(pod.get_annotation("connect-inject-status"))
     # a pod from a cluster has already been injected
-    if has_sidecar and has_status:
+    if has_sidecar and pod.get_annotation("connect-inject-status"):
         return
     text = pod.get_annotation("connect-inject")
-    is_requested = (
-        has_status and context.values["connectInject"]["default"] if text is None else strconv.parse_bool(text)
-    )
-    if is_requested and (exclusion := find_exclusion(pod)):
-        yield exclusion._replace(message=f"the pod will not get a sidecar, because {exclusion.message}")
+    is_wanted = context.values["connectInject"]["default"] if text is None else strconv.parse_bool(text)
+    exclusion = find_exclusion(pod) if is_wanted else None
+    # with injection by default, only the pod's own metadata can exclude it by accident
+    if exclusion and (text or exclusion.path[-1] in ("app", f"{PREFIX}connect-inject-status")):
+        message = f"the pod will not get a sidecar, because {exclusion.message}"
+        yield exclusion._replace(message=message, is_uncertain=exclusion.is_uncertain or not text)
 
 
 @check("error", is_workload)
@@ -46,12 +46,12 @@ def injection_skipped(workload: MeshObject, context: MeshContext) -> Iterator[Pr
 def pod_dns_config(pod: Pod) -> Iterator[Problem]:
     """The injector rejects a pod with its own `dnsConfig` if DNS redirection is enabled, which is the default."""
     if isinstance(pod.spec.get("dnsConfig"), dict) and pod.redirects_dns:
-        yield Problem(
+        problem = Problem(
             f"{_REJECTED}, because it has a dnsConfig and Consul redirects its DNS queries",
             (*pod.spec_path, "dnsConfig"),
             f'remove dnsConfig, or add the annotation {PREFIX}consul-dns: "false"',
-            is_from_absence=pod.may_inherit("transparent-proxy", "consul-dns"),
         )
+        yield pod.qualify_problem(problem, "transparent-proxy", "consul-dns")
 
 
 @check("error", is_workload)

@@ -27,12 +27,12 @@ def multi_service_feature(pod: Pod) -> Iterator[Problem]:
     )
     for feature, name, is_enabled in features if pod.has_several_services else ():
         if pod.context.read_if_known(is_enabled):
-            yield Problem(
+            problem = Problem(
                 f"the pod will be rejected, because a pod with several services cannot use {feature}",
                 pod.get_annotation_path("connect-service"),
                 f'set the annotation {PREFIX}{name}: "false"',
-                is_from_absence=name == "transparent-proxy" and pod.may_inherit(name),
             )
+            yield pod.qualify_problem(problem, name) if name == "transparent-proxy" else problem
 
 
 @check("warning", is_workload)

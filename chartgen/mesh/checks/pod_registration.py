@@ -87,14 +87,14 @@ def pod_port_name_unknown(pod: Pod) -> Iterator[Problem]:
     """With transparent proxy, the injector resolves the named ports of HTTP probes and of the Service. If the pod
     lacks such a port, it hangs in its init container.
     """
-    hint, may_inherit = "use the name or number of a container port", pod.may_inherit("transparent-proxy")
+    hint = "use the name or number of a container port"
     for container_path, container in pod.iter_containers():
         for probe in PROBES:
             path = (*container_path, probe, "httpGet", "port")
             name = read_text(get_map(container.get(probe), "httpGet").get("port"), path)
             if name and pod.resolve_port(name) is None and pod.overwrites_probes:
                 message = f'{_STUCK}, because its {probe} uses the unknown port "{name}"'
-                yield Problem(message, path, hint, at_value=True, is_from_absence=may_inherit)
+                yield pod.qualify_problem(Problem(message, path, hint, at_value=True), "transparent-proxy")
     for service in services.list_registering_services(pod):
         # the injector reads the ports of a Service with a cluster IP until it finds the service's port
         for port in services.list_service_ports(service, pod) if service.get("spec", "clusterIP") != "None" else ():
@@ -102,9 +102,8 @@ def pod_port_name_unknown(pod: Pod) -> Iterator[Problem]:
             if number is None and port.target not in services.SIDECAR_PORT_NAMES and pod.uses_transparent_proxy:
                 message = f'{_STUCK}, because {service} targets the unknown port "{port.target}"'
                 related = ((service, (*port.path, "targetPort")),)
-                yield Problem(
-                    message, (*pod.spec_path, "containers"), hint, related=related, is_from_absence=may_inherit
-                )
+                problem = Problem(message, (*pod.spec_path, "containers"), hint, related=related)
+                yield pod.qualify_problem(problem, "transparent-proxy")
             if pod.default_service_port in (None, number, service.get(*port.path, "port")):
                 break
 

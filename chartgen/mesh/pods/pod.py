@@ -7,6 +7,7 @@ from typing import Any, NamedTuple
 
 from chartgen.findings import KeyPath
 from chartgen.kubernetes.accessors import as_map
+from chartgen.mesh.check import Problem
 from chartgen.mesh.context import MeshContext
 from chartgen.mesh.objects import MeshObject
 from chartgen.mesh.pods import strconv
@@ -202,10 +203,13 @@ class Pod:
         """Return the port from an annotation, or else from a value below `connectInject`."""
         return self.resolve_port(self.get_annotation(name) or format_go_value(self._get_value(*default_path)))
 
-    def may_inherit(self, *names: str) -> bool:
-        """Return whether a label of a Namespace that was not read could override one of these settings."""
-        is_namespace_known = self.namespace_object is not None and self.workload.namespace is not None
-        return not is_namespace_known and any(self.get_annotation(name) is None for name in names)
+    def qualify_problem(self, problem: Problem, *names: str) -> Problem:
+        """Make a problem a warning if a Namespace that was not read could disable these settings with a label."""
+        inherited = [PREFIX + name for name in names if self.get_annotation(name) is None]
+        if not inherited or (self.namespace_object and self.workload.namespace) or self.context.objects.is_complete:
+            return problem
+        hint = f"{problem.hint}\nthis assumes that no label of its Namespace disables {' or '.join(inherited)}"
+        return problem._replace(hint=hint, is_from_absence=True)
 
     def _resolve_with_namespace(self, name: str, read_default: Callable[[], Any]) -> bool:
         """Return a boolean from an annotation, the namespace's label or the values. Invalid text is false."""
