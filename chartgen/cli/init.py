@@ -12,6 +12,7 @@ from chartgen.cli.output import Output
 from chartgen.findings import Rejected
 from chartgen.rewrite import starter
 from chartgen.rewrite.starter import StarterFileType
+from chartgen.schema import consul_versions
 from chartgen.values.files import decode_text, read_input
 from chartgen.values.writing import write_file
 
@@ -147,12 +148,44 @@ def _format_next_commands(path: Path, kind: StarterFileType, *, with_schema: boo
 @command("schema")
 @CONSUL
 @click.option("--build-file", is_flag=True, help="Print the schema of chartgen.yaml instead.")
-def print_schema(build_file: bool) -> int:
-    """Print the JSON Schema for values files.
+@click.option(
+    "--crds",
+    "crds_directory",
+    metavar="DIRECTORY",
+    type=click.Path(file_okay=False),
+    help="Write the schemas of Consul's custom resources to this directory instead.",
+)
+def print_schema(build_file: bool, crds_directory: str | None) -> int:
+    """Print the JSON Schema for values files, or write those of Consul's custom resources.
+
+    With --crds, the schemas have the layout that kubeconform and yaml-language-server expect. Only files that chartgen
+    wrote are replaced.
 
     \b
       chartgen schema > consul-values.schema.json
       chartgen schema --build-file > chartgen.schema.json
+      chartgen schema --crds schemas
     """
-    Output().write(starter.read_schema(starter.BUILD_FILE if build_file else starter.VALUES).decode())
+    if crds_directory is None:
+        Output().write(starter.read_schema(starter.BUILD_FILE if build_file else starter.VALUES).decode())
+    elif build_file:
+        raise click.UsageError("--crds cannot be combined with --build-file.")
+    elif crds_directory in ("", "-"):
+        raise click.UsageError("--crds writes several files. Pass a directory.")
+    else:
+        _write_crd_schemas(Path(crds_directory))
     return 0
+
+
+def _write_crd_schemas(directory: Path) -> None:
+    from chartgen.mesh.resources import json_schemas
+
+    try:
+        files = json_schemas.write_schemas(directory)
+    except json_schemas.ForeignFilesError as error:
+        paths = "".join(f"\n  {path}" for path in error.paths)
+        raise click.UsageError(
+            f"chartgen did not write these files and will not replace them. Move them, or pass another directory:{paths}"
+        ) from None
+    consul = consul_versions.get_current_version().name
+    Output().write(f"wrote {len(files)} schemas for Consul {consul} to {files[0].parent}\n")

@@ -235,6 +235,7 @@ def main() -> int:
             *programs.MODULES,
             programs.kubectl(),
             programs.registry(),
+            programs.kubeconform(),
             *[programs.consul(), programs.prometheus()] * given.consul,
         ):
             programs.build(module)

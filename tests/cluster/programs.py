@@ -25,6 +25,7 @@ HELM = {"4": "4.3.1", "3": "3.22.0"}
 USED = 2 if WHOLE else 1
 ETCD_OF = KUBERNETES["newest"]
 REGISTRY = "3.1.2"
+KUBECONFORM = "0.8.0"
 # the last series whose modules are all open source
 CONSUL = "1.14.11"
 PROMETHEUS = "0.313.7"
@@ -81,6 +82,12 @@ def registry() -> Module:
     """Return the module of the reference OCI registry."""
     path = "github.com/distribution/distribution/v3"
     return Module(path, REGISTRY, {"registry": f"{path}/cmd/registry"}, {})
+
+
+def kubeconform() -> Module:
+    """Return the module of kubeconform, which validates manifests against JSON Schemas."""
+    path = "github.com/yannh/kubeconform"
+    return Module(path, KUBECONFORM, {"kubeconform": f"{path}/cmd/kubeconform"}, {})
 
 
 def consul() -> Module:

@@ -51,7 +51,7 @@ FEATURES: Mapping[str, Feature] = {
         "remove the field; with Consul Enterprise, you can set global.adminPartitions.enabled instead",
     ),
     "default-partition": Feature(
-        lambda context: not context.facts.non_default_partition,
+        lambda context: get_partition(context) in ("", "default"),
         "the default admin partition",
         "remove the field, or apply the resource in the cluster of the default partition",
     ),

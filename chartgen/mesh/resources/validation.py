@@ -172,7 +172,8 @@ def _iter_unmet_requirements(value: Any, schema: Schema) -> Iterator[str]:
         if value > (maximum := schema.get("maximum", limit - 1)):
             yield f"{maximum} or less"
     if isinstance(value, str):
-        if "pattern" in schema and not matches_pattern(schema["pattern"], value):
+        # unlike Go, Python accepts flags only at the very start
+        if "pattern" in schema and not matches_pattern(schema["pattern"].replace("^(?i)", "(?i)^"), value):
             yield f"a string that matches {schema['pattern']}"
         if (string_format := SCHEMA_FORMATS.get(schema.get("format", ""))) and not string_format.is_valid(value):
             yield string_format.expected
