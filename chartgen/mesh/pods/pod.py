@@ -208,7 +208,7 @@ class Pod:
         inherited = [PREFIX + name for name in names if self.get_annotation(name) is None]
         if not inherited or (self.namespace_object and self.workload.namespace) or self.context.objects.is_complete:
             return problem
-        hint = f"{problem.hint}\nthis assumes that no label of its Namespace disables {' or '.join(inherited)}"
+        hint = f"{problem.hint}. This assumes that no label of its Namespace disables {' or '.join(inherited)}"
         return problem._replace(hint=hint, is_from_absence=True)
 
     def _resolve_with_namespace(self, name: str, read_default: Callable[[], Any]) -> bool:
