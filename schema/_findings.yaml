@@ -601,6 +601,78 @@ webhook-unreachable:
     pod that the webhook covers.
 
 # ---------------------------------------------------------------- preflight: nodes, ports and admission
+host-port-in-use:
+  weight: harmful
+  about: cluster
+  text: >-
+    A pod needs a host port that another pod occupies on the nodes where it could run, so it stays Pending. Processes
+    outside Kubernetes are not visible to this check.
+insufficient-node-resources:
+  weight: harmful
+  about: cluster
+  text: >-
+    The pods request more CPU, memory or other resources than their nodes have left, so some stay Pending. It is a
+    warning if an autoscaler may add nodes, or if the result depends on the order in which pods are scheduled.
+limit-range-violated:
+  weight: harmful
+  about: cluster
+  text: >-
+    A container, pod or PVC is outside the minimum, maximum or ratio of a LimitRange, or a default limit is below a
+    request. The API server rejects it.
+no-eligible-node:
+  weight: harmful
+  about: cluster
+  text: >-
+    Every node is excluded by the pod's node selector or affinity, has a taint that the pod does not tolerate, or is
+    cordoned or not ready. It is a warning for a DaemonSet, or if an autoscaler may add nodes.
+node-kernel-too-old:
+  weight: harmful
+  about: cluster
+  text: >-
+    Since Consul 2.1, transparent proxy redirects traffic with nftables rules that require Linux 5.2 or later. It is a
+    warning if some nodes are new enough.
+pod-security-rejects-mesh:
+  weight: harmful
+  about: cluster
+  text: >-
+    Without the CNI plugin, transparent proxy adds an init container with `NET_ADMIN` to each injected pod. A namespace
+    that enforces the `baseline` or `restricted` Pod Security level rejects such pods.
+pod-security-rejects-pods:
+  weight: harmful
+  about: cluster
+  text: >-
+    The namespace enforces a Pod Security level that the pods violate. Helm creates the workload, but its pods are
+    rejected. Defaults and exemptions in the API server's configuration are not visible to this check.
+quota-exceeded:
+  weight: harmful
+  about: cluster
+  text: >-
+    The release needs more than a ResourceQuota has left, so pods, PVCs or other objects are rejected. The calculation
+    includes hooks and the extra pod of a rolling update.
+quota-requires-resources:
+  weight: harmful
+  about: cluster
+  text: >-
+    A ResourceQuota on CPU or memory rejects every pod that has a container without that request or limit, unless a
+    LimitRange supplies a default. The servers' init container has no resources by default.
+rollout-cannot-surge:
+  weight: harmful
+  about: cluster
+  text: >-
+    A Deployment starts a new pod before it stops an old one, and no node can take that extra pod. The old pods keep
+    running, and the upgrade never finishes.
+service-address-unavailable:
+  weight: harmful
+  about: cluster
+  text: >-
+    A Service has a fixed node port or cluster IP that another Service uses or that is outside the cluster's range. The
+    API server rejects the Service.
+too-few-nodes:
+  weight: harmful
+  about: cluster
+  text: >-
+    Anti-affinity, topology spread constraints or host ports limit the pods per node or zone, and there are too few
+    usable nodes. By default, each Consul server needs its own node. It is a warning if an autoscaler may add nodes.
 
 # ---------------------------------------------------------------- image names
 bad-digests:

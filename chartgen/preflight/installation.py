@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Any, NamedTuple
 
-from chartgen import values
+from chartgen import schema, values
 from chartgen.chart import Chart
 from chartgen.chart.requirements import Requirements, derive_requirements
 from chartgen.diff.difference import UpgradeDiff
@@ -15,6 +15,7 @@ from chartgen.manifests import origin
 from chartgen.preflight.snapshot import KubernetesObject, NotReadError, Query, Unreadable, get_kind
 from chartgen.render.document import ELSE, Document, get_install_order
 from chartgen.schema import names
+from chartgen.schema.facts import Facts
 from chartgen.values import MergedValues, tree
 
 
@@ -86,6 +87,11 @@ class Installation:
     def fullname(self) -> str:
         """The name prefix of the chart's objects."""
         return names.get_fullname(self.values, self.release)
+
+    @property
+    def has_injector(self) -> bool:
+        """Whether the release injects sidecars into users' pods."""
+        return bool(Facts(schema.create_values_view(schema.fill_removed_defaults(self.values))).connect_inject)
 
     @cached_property
     def namespaces(self) -> tuple[str, ...]:

@@ -13,14 +13,16 @@ def _keep(*names: str, **nested: Mapping[str, Any]) -> Mapping[str, Any]:
 
 _METADATA = _keep("name", "namespace", "labels", "deletionTimestamp", ownerReferences=_keep("kind", "name"))
 _CONTAINER = _keep("name", "image", "ports", "resources", "restartPolicy")
+_MESH_ANNOTATIONS = _keep("consul.hashicorp.com/connect-inject", "consul.hashicorp.com/transparent-proxy")
 _CONDITION = _keep("type", "status")
 # the kinds that are not listed here are kept whole
 _KEPT_FIELDS: Mapping[str, Mapping[str, Any]] = {
     "Pod": _keep(
-        metadata=_METADATA,
+        metadata={**_METADATA, "annotations": _MESH_ANNOTATIONS},
         spec=_keep(
             *("nodeName", "hostNetwork", "overhead", "resources", "priority"),
-            affinity=_keep("podAntiAffinity"),
+            *("priorityClassName", "activeDeadlineSeconds"),
+            affinity=_keep("podAffinity", "podAntiAffinity"),
             containers=_CONTAINER,
             initContainers=_CONTAINER,
         ),

@@ -4,9 +4,9 @@ from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
 from chartgen.chart.requirements import Volume
-from chartgen.chart.requirements.workloads import is_selected
 from chartgen.kubernetes.accessors import get_map
 from chartgen.kubernetes.formats import parse_quantity
+from chartgen.kubernetes.selectors import is_selected_by
 from chartgen.preflight.installation import Installation
 from chartgen.preflight.server_data import is_bound
 from chartgen.preflight.snapshot import KubernetesObject, Query, Snapshot
@@ -112,7 +112,7 @@ def _find_volume(
             is_same_name = (owner.get("namespace"), owner.get("name")) == (reference["namespace"], reference["name"])
             if is_same_name and owner.get("uid") in (None, reference["uid"]):
                 return volume
-        elif volume["spec"].get("storageClassName", "") == class_name and is_selected(
+        elif volume["spec"].get("storageClassName", "") == class_name and is_selected_by(
             get_map(volume["metadata"], "labels"), spec.get("selector", {})
         ):
             free.append(volume)

@@ -5,9 +5,9 @@ from typing import Any, NamedTuple
 
 from chartgen.findings import KeyPath
 from chartgen.kubernetes.accessors import as_map, get_map, iter_list_items
-from chartgen.kubernetes.formats import parse_quantity
 from chartgen.kubernetes.pod_template import find_pod_template_path
-from chartgen.kubernetes.selectors import list_unmatched_keys
+from chartgen.kubernetes.resources import UNIT, sum_pod_amounts
+from chartgen.kubernetes.selectors import is_selected_by
 from chartgen.manifests.pod_security import PodSecurityLevel, find_pod_security_level
 from chartgen.values import tree
 
@@ -80,7 +80,8 @@ class Workload(NamedTuple):
     def has_hostname_anti_affinity(self) -> bool:
         """Whether a required anti-affinity keeps the workload's own pods on different nodes."""
         return any(
-            as_map(term).get("topologyKey") == _HOSTNAME_LABEL and is_selected(self.labels, term.get("labelSelector"))
+            as_map(term).get("topologyKey") == _HOSTNAME_LABEL
+            and is_selected_by(self.labels, term.get("labelSelector"))
             for _, term in iter_list_items(self.spec, *_REQUIRED_ANTI_AFFINITY)
         )
 
@@ -98,16 +99,8 @@ class Workload(NamedTuple):
     @property
     def requests(self) -> Resources:
         """The requests of one pod, as the scheduler counts them."""
-        return Resources(self._count_request("cpu"), self._count_request("memory"))
-
-    def _count_request(self, resource: str) -> float:
-        """Return the greater of what the running containers and any step of the initialization request."""
-        sidecars = peak = 0.0
-        for container in self.spec.get("initContainers") or ():
-            peak = max(peak, sidecars + _get_request(container, resource))
-            if container.get("restartPolicy") == "Always":
-                sidecars += _get_request(container, resource)
-        return max(peak, sidecars + sum(_get_request(container, resource) for container in self.spec["containers"]))
+        amounts = sum_pod_amounts(self.spec, "requests")
+        return Resources(amounts["cpu"] / UNIT, amounts["memory"] / UNIT)
 
 
 class Volume(NamedTuple):
@@ -176,15 +169,3 @@ def _count_pods(data: Mapping[str, Any], autoscalers: Iterable[Mapping[str, Any]
         if (target.get("kind"), target.get("name")) == (data["kind"], data["metadata"]["name"]):
             count = autoscaler["spec"].get("minReplicas")
     return count if isinstance(count, int) else 1
-
-
-def _get_request(container: Mapping[str, Any], resource: str) -> float:
-    """Return a container's request for a resource, which defaults to its limit."""
-    resources = get_map(container, "resources")
-    quantity = get_map(resources, "requests").get(resource, get_map(resources, "limits").get(resource))
-    return parse_quantity(quantity) or 0.0
-
-
-def is_selected(labels: Mapping[str, Any], selector: Any) -> bool:
-    """Return whether a LabelSelector matches the labels. A missing selector matches nothing."""
-    return isinstance(selector, dict) and not list_unmatched_keys(labels, selector)

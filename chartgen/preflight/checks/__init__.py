@@ -21,6 +21,12 @@ TOPICS = {
     "storage": "Storage",
     "leftovers": "Storage",
     # where the pods will run
+    "nodes": "Nodes",
+    "kernel": "Nodes",
+    "pod_security": "Admission",
+    "quotas": "Admission",
+    "limit_ranges": "Admission",
+    "service_addresses": "Network",
     "webhook_network": "Network",
     # what the upgrade will do
     "upgrade": "Upgrade",

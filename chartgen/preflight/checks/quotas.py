@@ -1,0 +1,198 @@
+"""Check that the installation stays within ResourceQuotas."""
+
+import json
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import NamedTuple
+
+from chartgen.findings import Finding
+from chartgen.findings.hints import suggest_command
+from chartgen.kubernetes.accessors import get_map
+from chartgen.kubernetes.resources import Amounts, format_amount, parse_amounts
+from chartgen.preflight import quota_usage, rollouts, volume_binding
+from chartgen.preflight.checklist import check
+from chartgen.preflight.installation import Installation, Location
+from chartgen.preflight.rollouts import Rollout
+from chartgen.preflight.snapshot import KubernetesObject, Query, Snapshot
+
+# the quota names that make every container state a request or limit
+_REQUIRED_FIELDS = {
+    "cpu": ("requests", "cpu"), "requests.cpu": ("requests", "cpu"), "limits.cpu": ("limits", "cpu"),
+    "memory": ("requests", "memory"), "requests.memory": ("requests", "memory"), "limits.memory": ("limits", "memory"),
+}  # fmt: skip
+# the values that a reader would change first, by the end of a quota name
+_CAUSES = {"storage": "server.storage", "persistentvolumeclaims": "server.replicas"}
+
+
+class _Demand(NamedTuple):
+    """How much an installation adds to a quota's usage. An amount is negative if an upgrade frees some."""
+
+    # what is needed at some moment, in whatever order the pods start
+    least: Amounts
+    # what is enough in any order
+    most: Amounts
+    # the quota names that something is created for
+    created: set[str]
+
+
+@check("ResourceQuotas admit the release")
+def check_quotas(installation: Installation, cluster: Snapshot) -> Iterator[Finding]:
+    """Report containers without the resources that a quota requires, and quotas that are too small."""
+    for namespace in installation.namespaces:
+        quotas = cluster.list_objects("ResourceQuota", namespace)
+        if not quotas:
+            continue
+        # without the LimitRanges, the containers' defaults are unknown
+        cluster.list_objects("LimitRange", namespace)
+        planned = rollouts.plan_rollouts(installation, cluster)
+        departing = rollouts.list_departing_pods(installation, cluster, planned)
+        local = [rollout for rollout in planned if rollout.workload.namespace == namespace]
+        for rollout in local:
+            yield from _check_required_resources(installation, rollout, quotas)
+        for quota in quotas:
+            covered = [rollout for rollout in local if quota_usage.is_in_scope(rollout.spec, quota)]
+            freed = _measure_live_pods((pod for pod in departing if pod["metadata"]["namespace"] == namespace), quota)
+            demand = _measure_pods(cluster, covered, quota, freed)
+            if not any(quota_usage.list_scopes(quota)):
+                demand = _add_objects(demand, installation, cluster, namespace)
+            yield from _report_excess(installation, cluster, quota, demand)
+
+
+def _check_required_resources(
+    installation: Installation, rollout: Rollout, quotas: Sequence[KubernetesObject]
+) -> Iterator[Finding]:
+    required = {
+        _REQUIRED_FIELDS[name]: quota["metadata"]["name"]
+        for quota in quotas
+        if quota_usage.is_in_scope(rollout.spec, quota)
+        for name in get_map(quota["spec"], "hard")
+        if name in _REQUIRED_FIELDS
+    }
+    missing = [
+        (container["name"], bound, resource)
+        for container in rollout.containers
+        for bound, resource in sorted(required)
+        if resource not in container["resources"][bound]
+    ]
+    if not missing or rollout.workload.pods == 0 or rollout.spec.get("resources"):
+        return
+    containers = dict.fromkeys(name for name, _, _ in missing)
+    fields = dict.fromkeys((bound, resource) for _, bound, resource in missing)
+    message = (
+        f"ResourceQuota {', '.join(sorted({required[field] for field in fields}))} will reject the pods of {rollout}: "
+        f"container {', '.join(containers)} lacks {', '.join(map('.'.join, fields))}"
+    )
+    resources: dict[str, dict[str, str]] = {}
+    for bound, resource in fields:
+        resources.setdefault(bound, {})[resource] = format_amount(resource, rollout.choose_amount(bound, resource))
+    is_init = containers.keys() <= {container["name"] for container in rollout.spec["initContainers"]}
+    hint = rollout.suggest_resources(installation, resources, init_only=is_init)
+    location = rollout.locate(installation, ("initContainers" if is_init else "containers", 0, "resources"))
+    yield location.report("quota-requires-resources", message, is_certain=rollout.creates_pods, hint=hint)
+
+
+def _measure_live_pods(pods: Iterable[KubernetesObject], quota: KubernetesObject) -> Amounts:
+    specs = (pod["spec"] for pod in pods if quota_usage.is_in_scope(pod["spec"], quota))
+    return sum(map(quota_usage.measure_pod, specs), Counter())
+
+
+def _measure_pods(cluster: Snapshot, covered: Sequence[Rollout], quota: KubernetesObject, freed: Amounts) -> _Demand:
+    """Return the demand of the pods. `freed` is the usage of the pods that the upgrade replaces or deletes."""
+    usages = {rollout: quota_usage.measure_pod(rollout.spec) for rollout in covered if rollout.creates_pods}
+    totals = {rollout: _multiply(usage, rollout.count_new_pods(cluster)) for rollout, usage in usages.items()}
+    lasting = {rollout: total for rollout, total in totals.items() if rollout.workload.is_long_running}
+    jobs = {rollout: total for rollout, total in totals.items() if rollout not in lasting}
+    final: Amounts = sum(lasting.values(), Counter())
+    # each workload needs at least the lesser of its old and new usage while another one rolls out
+    during = {rollout: total & _measure_live_pods(rollout.live_pods, quota) for rollout, total in lasting.items()}
+    peaks = [final, *(final + total if rollout.runs_last else total for rollout, total in jobs.items())]
+    peaks += [freed + total for rollout, total in jobs.items() if rollout.runs_first]
+    surges = [rollout for rollout in lasting if rollout.needs_surge]
+    for rollout in surges:
+        others = sum((amounts for other, amounts in during.items() if other is not rollout), Counter[str]())
+        peaks.append(others + lasting[rollout] + _measure_live_pods(rollout.live_pods[:1], quota))
+    least = _find_maximum(peaks)
+    least.subtract(freed)
+    # Jobs that are no hooks run beside the hooks, which run one at a time
+    most = final + _find_maximum(total for rollout, total in jobs.items() if rollout.workload.hooks)
+    most += sum((total for rollout, total in jobs.items() if not rollout.workload.hooks), Counter())
+    most += sum((usages[rollout] for rollout in surges), Counter())
+    most -= sum((amounts for rollout, amounts in during.items() if not rollout.keeps_pods), Counter())
+    return _Demand(least, most, {name for total in totals.values() for name in total})
+
+
+def _add_objects(demand: _Demand, installation: Installation, cluster: Snapshot, namespace: str) -> _Demand:
+    """Add the demand of everything but pods."""
+    lasting: Amounts = Counter()
+    # Helm deletes these hooks when they have succeeded
+    temporary: Amounts = Counter()
+    for data in (data for data in installation.objects if installation.get_namespace(data) == namespace):
+        kind, _, name = installation.make_query(data)
+        if kind in ("Pod", "PersistentVolumeClaim"):
+            continue
+        live = cluster.get_object(kind, name, namespace)
+        usage = quota_usage.measure_object(data) - (quota_usage.measure_object({**data, **live}) if live else Counter())
+        policy = get_map(data["metadata"], "annotations").get("helm.sh/hook-delete-policy", "")
+        (temporary if "hook-succeeded" in policy or kind == "Job" else lasting).update(usage)
+    for volume in (volume for volume in installation.requirements.volumes if volume.namespace == namespace):
+        new = [name for name in volume.claims if not cluster.get_object("PersistentVolumeClaim", name, namespace)]
+        lasting += _multiply(quota_usage.measure_claim(volume.spec, _find_default_class(cluster)), len(new))
+    secret = quota_usage.measure_object({"kind": "Secret"})
+    if namespace == installation.namespace:
+        # Helm stores each revision in a Secret, but may delete an old revision first
+        (temporary if installation.existing else lasting).update(secret)
+    generated = [
+        each for each in installation.requirements.secrets if each.owner == "job" and each.namespace == namespace
+    ]
+    for each in generated:
+        if not cluster.can_read(Query(each.kind, namespace, each.name)):
+            temporary += secret
+        elif not cluster.get_object(each.kind, each.name, namespace):
+            lasting += secret
+    return _Demand(
+        Counter({**demand.least, **lasting}), demand.most + lasting + temporary, demand.created | lasting.keys()
+    )
+
+
+def _find_default_class(cluster: Snapshot) -> str:
+    """Return the name of the default StorageClass, or "" if there is none or it is unknown."""
+    classes = cluster.list_objects("StorageClass") if cluster.can_read(Query("StorageClass")) else ()
+    return volume_binding.find_default_class({data["metadata"]["name"]: data for data in classes})
+
+
+def _report_excess(
+    installation: Installation, cluster: Snapshot, quota: KubernetesObject, demand: _Demand
+) -> Iterator[Finding]:
+    hard, used = parse_amounts(get_map(quota["spec"], "hard")), parse_amounts(get_map(quota.get("status"), "used"))
+    exceeded = [name for name in hard if name in demand.created and used[name] + demand.least[name] > hard[name]]
+    if not exceeded:
+        return
+    name, namespace = quota["metadata"]["name"], quota["metadata"]["namespace"]
+    details = (
+        f"{each} needs {format_amount(each, used[each] + demand.least[each])} but is limited to "
+        f"{format_amount(each, hard[each])} ({format_amount(each, used[each])} in use now)"
+        for each in exceeded
+    )
+    message = f"the release will exceed ResourceQuota {name} in namespace {namespace}: {'; '.join(details)}"
+    raised = {each: format_amount(each, used[each] + max(demand.most[each], demand.least[each])) for each in exceeded}
+    patch = json.dumps({"spec": {"hard": raised}}, separators=(",", ":"))
+    command = f"{cluster.kubectl} patch resourcequota {name} --namespace {namespace} --patch '{patch}'"
+    keys = [
+        key for each in exceeded for ending, key in _CAUSES.items() if each.endswith(ending) and "ephemeral" not in each
+    ]
+    location = installation.locate_value(*keys) if keys else Location()
+    yield location.report(
+        "quota-exceeded", message, hint=suggest_command(command, "request less, or raise the quota: ")
+    )
+
+
+def _multiply(amounts: Mapping[str, int], factor: int) -> Amounts:
+    return +Counter({name: amount * factor for name, amount in amounts.items()})
+
+
+def _find_maximum(candidates: Iterable[Amounts]) -> Amounts:
+    """Return the greatest amount of each resource."""
+    maximum: Amounts = Counter()
+    for amounts in candidates:
+        maximum |= amounts
+    return maximum
