@@ -1,7 +1,6 @@
 """Run all checks on a set of objects, and convert their problems to findings."""
 
 import posixpath
-import re
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
@@ -9,14 +8,13 @@ from chartgen.findings import Finding, Fix, Weight
 from chartgen.mesh.check import Check, Problem, index_checks
 from chartgen.mesh.context import Installation, MeshContext
 from chartgen.mesh.objects import MeshObject, ObjectSet
+from chartgen.mesh.placeholders import is_substituted_later
 from chartgen.mesh.reader import read_manifests
 from chartgen.schema import consul_versions
 from chartgen.values.access_tracking import InvalidValueError
 
 # the kinds that affect a workload only from its own namespace
 _NAMESPACE_LOCAL_KINDS = ("Service", "ServiceAccount", "Secret")
-# text that envsubst, Flux, a template engine or SOPS replaces before the manifest is applied
-_PLACEHOLDER = re.compile(r"\$\{|\$\([A-Z]|\{\{|<[A-Za-z][\w -]*>|\bENC\[")
 
 
 class ObjectFinding(NamedTuple):
@@ -144,8 +142,7 @@ def _has_placeholder(object_: MeshObject, problem: Problem) -> bool:
     if object_.document is None:
         return False
     values = (other.get(*path) for other, path in ((object_, problem.path), *problem.related))
-    texts = (problem.message, problem.found, *(value for value in values if isinstance(value, str)))
-    return any(map(_PLACEHOLDER.search, texts))
+    return any(map(is_substituted_later, (problem.message, problem.found, *values)))
 
 
 def _make_finding(code: str, weight: Weight, object_: MeshObject, problem: Problem) -> Finding:

@@ -10,7 +10,6 @@ from chartgen.mesh.objects import CONSUL_GROUP, MeshObject
 from chartgen.mesh.resources import field_rules
 from chartgen.mesh.resources.chains import CHAIN_KINDS, index_chains
 from chartgen.mesh.resources.field_functions import get_partition
-from chartgen.mesh.resources.formats import is_substituted_later
 from chartgen.mesh.resources.validation import validate_resource
 from chartgen.rules.image_versions import is_enterprise_image
 from chartgen.values.tree import get_value
@@ -70,7 +69,7 @@ FEATURES: Mapping[str, Feature] = {
 def resource_rejected(resource: MeshObject, context: MeshContext) -> Iterator[Problem]:
     """Consul's admission webhook will reject the resource, so applying it will fail."""
     name = field_rules.load_rule_file(resource.kind).get("name")
-    if name and resource.name != name and not is_substituted_later(resource.name):
+    if name and resource.name != name:
         hint = f"rename it; a cluster has only one {resource.kind}"
         yield Problem(
             f"the webhook will reject it: the name must be {name}",

@@ -9,7 +9,6 @@ from chartgen.mesh.context import MeshContext
 from chartgen.mesh.objects import CONSUL_GROUP, MeshObject
 from chartgen.mesh.resources.chains import index_chains
 from chartgen.mesh.resources.field_rules import list_matches
-from chartgen.mesh.resources.formats import is_substituted_later
 from chartgen.mesh.resources.validation import validate_resource
 from chartgen.mesh.resources.wording import join_words
 from chartgen.schema import consul_versions
@@ -50,7 +49,7 @@ def gateway_not_deployed(gateway: MeshObject, context: MeshContext) -> Iterator[
     """The values deploy no gateway with this name, so the resource has no effect unless one is deployed elsewhere."""
     section, name = _GATEWAY_SECTIONS[gateway.kind], _get_gateway_name(gateway, context)
     deployed = context.memoize(_index_deployed_gateways, section)
-    if name in deployed or is_substituted_later(name) or gateway.get("spec", "deployment", "enabledDeployment"):
+    if name in deployed or gateway.get("spec", "deployment", "enabledDeployment"):
         return
     if deployed:
         hint = f"rename the resource to {join_words(deployed)}, or add the name to {section}.gateways"
@@ -101,11 +100,7 @@ def jwt_provider_missing(intentions: MeshObject, context: MeshContext) -> Iterat
     """The intentions name a JWTProvider that does not exist, so Consul will reject them."""
     for pattern in ("jwt.providers[].name", "sources[].permissions[].jwt.providers[].name"):
         for path, name in _list_fields(pattern, intentions, context):
-            if (
-                name
-                and not is_substituted_later(name)
-                and not context.objects.find("JWTProvider", name, None, CONSUL_GROUP)
-            ):
+            if name and not context.objects.find("JWTProvider", name, None, CONSUL_GROUP):
                 hint = "add it, unless it exists elsewhere"
                 yield Problem(f"no JWTProvider is named {name}", path, hint, at_value=True, is_from_absence=True)
 

@@ -9,7 +9,6 @@ from chartgen.mesh.context import MeshContext
 from chartgen.mesh.objects import CONSUL_GROUP, MeshObject
 from chartgen.mesh.resources import definitions
 from chartgen.mesh.resources.definitions import GATEWAY_GROUP
-from chartgen.mesh.resources.formats import is_substituted_later
 from chartgen.mesh.resources.validation import find_definition, get_api_version, validate_resource
 from chartgen.mesh.resources.wording import describe_invalid_value, join_words
 from chartgen.schema import consul_versions
@@ -86,9 +85,9 @@ def _check_metadata(resource: MeshObject) -> Iterator[Problem]:
     name = resource.get(*path)
     if not resource.name:
         yield Problem("metadata.name is required", path, "add name")
-    elif isinstance(name, str) and not is_substituted_later(name) and (expected := formats.dns_subdomain(name)):
+    elif isinstance(name, str) and (expected := formats.dns_subdomain(name)):
         yield describe_invalid_value(path, name, expected)
-    for finding in fields.validate_object(resource.data):
-        if resource.name and not is_substituted_later(resource.get(*finding.path)):
+    if resource.name:
+        for finding in fields.validate_object(resource.data):
             message = f"{format_path(finding.path)}: {finding.message}"
             yield Problem(message, finding.path, "correct the field", expected=finding.expected)

@@ -10,7 +10,7 @@ from typing import Any, Literal, NamedTuple
 from chartgen.findings import KeyPath
 from chartgen.mesh.context import MeshContext
 from chartgen.mesh.objects import CONSUL_GROUP, MeshObject
-from chartgen.mesh.resources.formats import is_substituted_later
+from chartgen.mesh.placeholders import is_substituted_later
 from chartgen.mesh.resources.validation import validate_resource
 
 CHAIN_KINDS = ("ServiceRouter", "ServiceSplitter", "ServiceResolver")

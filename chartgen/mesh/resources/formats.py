@@ -41,11 +41,6 @@ def parse_duration(text: str) -> float | None:
     return -seconds if text.startswith("-") else seconds
 
 
-def is_substituted_later(value: object) -> bool:
-    """Return whether a value has a variable that a tool such as Flux or envsubst replaces before it is applied."""
-    return isinstance(value, str) and ("${" in value or "{{" in value)
-
-
 def _is_domain_name(text: str) -> bool:
     """Return whether Consul accepts a host name. It limits only the lengths, so IP addresses pass too."""
     labels = text.removesuffix(".").encode(errors="replace").split(b".")

@@ -12,9 +12,10 @@ from chartgen.findings import Fix, KeyPath, format_path
 from chartgen.mesh.check import Problem
 from chartgen.mesh.context import MeshContext
 from chartgen.mesh.objects import CONSUL_GROUP, MeshObject
+from chartgen.mesh.placeholders import is_substituted_later
 from chartgen.mesh.resources import definitions
 from chartgen.mesh.resources.definitions import Definition, Schema
-from chartgen.mesh.resources.formats import SCHEMA_FORMATS, is_substituted_later
+from chartgen.mesh.resources.formats import SCHEMA_FORMATS
 from chartgen.mesh.resources.wording import describe_invalid_choice, describe_invalid_value, format_value
 from chartgen.schema.fast_validator import has_type, matches_pattern
 from chartgen.schema.suggest import find_closest_name

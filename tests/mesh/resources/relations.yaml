@@ -47,6 +47,9 @@
   says: must be global
   resources: ProxyDefaults «default¦global» {}
 - finding: error resource-rejected
+  says: must be mesh
+  resources: Mesh "«main¦${NAME}»" {}
+- finding: error resource-rejected
   says: admin partition
   values: {global: {enableConsulNamespaces: true, adminPartitions: {enabled: true, name: shop}}}
   resources: "ExportedServices «default¦shop» {services: [{name: api, consumers: [{partition: billing}]}]}"
