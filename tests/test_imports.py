@@ -20,7 +20,7 @@ STAGES = (
     ("kubernetes",),
     ("target",),
     ("rules",),
-    ("render", "impact"),
+    ("render", "impact", "network"),
     ("report",),
     ("diagram",),
     ("transforms",),

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 
 from chartgen import compile
 from chartgen.diagram.svg import render_svg
-from chartgen.diagram.topology import derive_topology
+from chartgen.network.topology import derive_topology
 from chartgen.schema import bundled_paths
 
 # the examples whose diagrams appear in the documentation

@@ -555,10 +555,9 @@ def _format_json(value: Any) -> str:
 
 # source files that are converted to JSON unchanged
 _TABLES = (
-    "annotations",
-    "api_server_defaults", "component_options", "consul_changes", "consul_versions", "diagram", "effects", "fields",
-    "findings", "helm_functions", "image_features", "kubernetes_types", "other_charts", "safe_changes", "upgrades",
-    "versions", "words", "yaml_mistakes",
+    "annotations", "api_server_defaults", "component_options", "consul_changes", "consul_versions", "effects", "fields",
+    "findings", "helm_functions", "image_features", "kubernetes_types", "network", "other_charts", "safe_changes",
+    "upgrades", "versions", "words", "yaml_mistakes",
 )  # fmt: skip
 
 

@@ -4,7 +4,8 @@ from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple
 
 from chartgen.chart.requirements import Requirements, derive_requirements
-from chartgen.diagram import mermaid, topology
+from chartgen.diagram import mermaid
+from chartgen.network import topology
 from chartgen.render.document import Document, ExpressionEvaluator, resolve_placeholders
 from chartgen.schema.names import CHART_NAME
 

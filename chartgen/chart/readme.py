@@ -68,7 +68,8 @@ def _format_requirements(overview: Overview | None, *, has_install_values: bool)
 
 
 def _format_diagram_section(diagram: str) -> str:
-    return f"## Architecture\n\n```mermaid\n{diagram}```\n\n" if diagram else ""
+    legend = "Labels are the ports that each source dials. Thick arrows are encrypted, and dotted arrows are not."
+    return f"## Architecture\n\n```mermaid\n{diagram}```\n\n{legend}\n\n" if diagram else ""
 
 
 def _format_install_values_section(values: Mapping[str, Any], install_values: Sequence[KeyPath]) -> str:

@@ -9,8 +9,9 @@ from chartgen.cli.build_file import ChartInput, chart_input_options
 from chartgen.cli.command import command
 from chartgen.cli.options import IGNORE, CompileFlags, compile_options, output_options, target_options
 from chartgen.cli.output import Output
-from chartgen.diagram import svg, topology
+from chartgen.diagram import svg
 from chartgen.diff import html_report, upgrade
+from chartgen.network import topology
 from chartgen.target import TargetCandidate
 
 
@@ -34,9 +35,9 @@ def page(
 ) -> int:
     """Write an HTML report of what the values install.
 
-    The report has a topology diagram, the non-default values, the findings, and the components with their images, ports
-    and Secrets. With --from, it starts with the upgrade impact. It is a single file that works offline. `--format svg`
-    writes only the diagram.
+    The report has a verdict, the steps to take, a diagram, the chart's requirements, the connections with their ports,
+    and the non-default values. With --from, it describes the upgrade. It is a single file that works offline.
+    `--format svg` writes only the diagram.
 
     \b
       chartgen page -f values.yaml --output-file consul.html

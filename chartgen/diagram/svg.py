@@ -1,187 +1,193 @@
-"""Render an installation as SVG. Every box has a fixed position, so that two diagrams can be compared.
+"""Render a topology as SVG. It follows the reader's light or dark mode, and loads no external resources.
 
-Labels are text elements, the colors follow the reader's light or dark mode, and no external resources are loaded.
+Line style shows encryption. Green, red and amber show only changes.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from html import escape
-from typing import NamedTuple
+from itertools import pairwise
 
 from chartgen import bundle
-from chartgen.diagram.topology import Box, Connection, Topology
+from chartgen.diagram.narrow import lay_out_narrow
+from chartgen.diagram.routing import LABEL_LINE_HEIGHT
+from chartgen.diagram.scene import Scene, build_scene
+from chartgen.diagram.shapes import (
+    CLUSTER_TITLE,
+    ICON_WIDTH,
+    LINE_HEIGHT,
+    PADDING,
+    Frame,
+    Layout,
+    PlacedArrow,
+    PlacedBox,
+    Point,
+    Rect,
+    measure_text,
+)
+from chartgen.diagram.wide import lay_out_wide
+from chartgen.network.model import SERVERS, Topology
 from chartgen.values.user_text import replace_nonprintable
 
-_WIDTH, _HEIGHT, _COLUMN_GAP, _ROW_GAP = 196, 66, 44, 44
-_MARGIN = 12
-_LEGEND_HEIGHT = 44
-# characters that fit into a box
-_MAX_TITLE_LENGTH, _MAX_FACT_LENGTH = 20, 25
-_ARROW_SIZE = 7
-_SIGNS = {"added": "+", "removed": "−", "changed": "±"}
-
-_STYLE = """
-.picture { --ink: #1b2330; --soft: #58657a; --box: #ffffff; --edge: #8a96a8; --tls: #14774a; --plain: #9a5b00;
-  --added: #14774a; --removed: #b3261e; --changed: #9a5b00; font: 12px system-ui, sans-serif; }
-@media (prefers-color-scheme: dark) { .picture { --ink: #e8edf5; --soft: #a9b5c7; --box: #1c2430; --edge: #6c7a90;
-  --tls: #5fd39b; --plain: #f0b25c; --added: #5fd39b; --removed: #ff8a80; --changed: #f0b25c; } }
-.picture text { fill: var(--ink); }
-.picture .fact { fill: var(--soft); }
-.picture .title { font-size: 13.5px; font-weight: 600; }
-.picture rect { fill: var(--box); stroke: var(--edge); stroke-width: 1.2; }
-.picture .line { stroke: var(--plain); stroke-width: 1.6; stroke-dasharray: 5 4; fill: none; }
-.picture .line.tls { stroke: var(--tls); stroke-dasharray: none; }
-.picture .head { fill: var(--plain); }
-.picture .head.tls { fill: var(--tls); }
-.picture .port { paint-order: stroke; stroke: var(--page, var(--box)); stroke-width: 4px; }
-.picture .added rect { stroke: var(--added); stroke-width: 3; }
-.picture .removed rect { stroke: var(--removed); stroke-width: 3; stroke-dasharray: 7 4; }
-.picture .changed rect { stroke: var(--changed); stroke-width: 3; }
-.picture .added .title { fill: var(--added); }
-.picture .removed .title { fill: var(--removed); }
-.picture .changed .title { fill: var(--changed); }
-"""
+_STATUSES = ("added", "changed", "removed")
+_LINE_LEGEND = {"encrypted": "encrypted", "plaintext": "not encrypted", "unknown": "encryption set outside the chart"}
+# 16 by 16 pixel outlines
+_ICONS = {
+    "server": "M2 2h12v5H2zM2 9h12v5H2zM4.5 4.5h1M4.5 11.5h1",
+    "gateway": "M2 5h11l-3-3M14 11H3l3 3",
+    "pods": "M8 1.5l6 3v7l-6 3-6-3v-7zM2 4.5l6 3 6-3M8 7.5v7",
+    "globe": "M8 1.5a6.5 6.5 0 1 0 0 13a6.5 6.5 0 1 0 0-13c-4 4-4 9 0 13c4-4 4-9 0-13M1.5 8h13",
+    "service": "M6 2h4v4H6zM1.5 10h4v4h-4zM10.5 10h4v4h-4zM8 6v2M3.5 10V8h9v2",
+    "chart": "M2 2v12h12M5 10l3-4 2 2 4-5",
+    "lock": "M3 7h10v7H3zM5 7V5a3 3 0 0 1 6 0v2",
+    "wheel": "M8 3.5a4.5 4.5 0 1 0 0 9a4.5 4.5 0 1 0 0-9M8 1v14M2 4.5l12 7M14 4.5l-12 7",
+}
+_ROLE_ICONS = {
+    "server": "server", "external-servers": "server", "ui": "service", "dns": "service", "prometheus": "chart",
+    "datadog": "chart", "consul-telemetry-collector": "chart", "vault": "lock", "webhook-cert-manager": "lock",
+    "kubernetes": "wheel",
+}  # fmt: skip
 
 
-class BoxChange(NamedTuple):
-    """A diagram box and how it differs between two topologies."""
-
-    box: Box
-    # "added", "removed", "changed", or "" if the box is unchanged
-    what: str = ""
-    # the old details of a changed box
-    before: tuple[str, ...] = ()
-
-
-def compare_boxes(new: Topology, old: Topology | None) -> list[BoxChange]:
-    """Return the boxes of both topologies, each with its change status. Without `old`, no box has changed."""
-    changes = []
-    for key in bundle.load_table("diagram")["boxes"]:
-        box, old_box = new.boxes.get(key), old.boxes.get(key) if old is not None else new.boxes.get(key)
-        if box is not None:
-            status = "added" if old_box is None else "changed" if old_box.details != box.details else ""
-            changes.append(BoxChange(box, status, old_box.details if old_box is not None and status else ()))
-        elif old_box is not None:
-            changes.append(BoxChange(old_box, "removed"))
-    return changes
-
-
-def render_svg(new: Topology, old: Topology | None = None, title: str = "Topology") -> str:
+def render_svg(new: Topology, old: Topology | None = None, title: str = "Topology", *, is_narrow: bool = False) -> str:
     """Render a topology as SVG, highlighting the changes from `old` if it is given."""
-    changes = compare_boxes(new, old)
-    # lines are identified by their endpoints; a new line replaces the old one
-    current = {line[:2] for line in new.connections}
-    lines = [*new.connections, *(line for line in (old.connections if old else ()) if line[:2] not in current)]
-    columns, used_rows = 3, [_get_grid_cell(change.box.key)[1] for change in changes]
-    top, rows = min(used_rows, default=0), 1 + max(used_rows, default=0)
-    width = 2 * _MARGIN + columns * _WIDTH + (columns - 1) * _COLUMN_GAP
-    min_y = _locate_cell_corner(0, top)[1] - _MARGIN
-    height = 2 * _MARGIN + (rows - top) * (_HEIGHT + _ROW_GAP) - _ROW_GAP + _LEGEND_HEIGHT
-    body = [
-        *(shape for line in lines for shape in _draw_arrow(line)),
-        *map(_draw_box, changes),
-        *(_draw_port_label(line) for line in lines if line.ports),
+    scene = build_scene(new, old)
+    layout = lay_out_narrow(scene) if is_narrow else lay_out_wide(scene)
+    legend, height = _draw_legend(scene, layout)
+    name = "narrow" if is_narrow else "wide"
+    parts = [
+        f'<svg class="diagram {name}" xmlns="http://www.w3.org/2000/svg" width="{layout.width}" height="{height}" '
+        f'viewBox="0 0 {layout.width} {height}" role="img" aria-labelledby="{name}-title" aria-describedby="{name}-text">',
+        f'<title id="{name}-title">{_escape(title)}</title>',
+        f'<desc id="{name}-text">{_escape(" ".join(describe_scene(scene)))}</desc>',
+        f"<style>\n{bundle.read_bundled_file('templates/_page/diagram.css').decode()}</style>",
+        '<g aria-hidden="true">',
+        _draw_rect(Rect(0, 0, layout.width, height), "canvas", 8),
+        *map(_draw_frame, layout.frames),
+        *map(_draw_box, layout.boxes),
+        *map(_draw_arrow, layout.arrows),
+        *(_draw_label(placed, is_narrow=is_narrow) for placed in layout.arrows),
+        *legend,
+        "</g>\n</svg>\n",
     ]
+    return "\n".join(parts)
+
+
+def describe_scene(scene: Scene) -> Iterator[str]:
+    """Yield the sentences of the diagram's text alternative."""
+    for box in scene.boxes.values():
+        notes = ", ".join(filter(None, (box.status, "outside the cluster" * (box.component.location == "outside"))))
+        details = ", ".join(detail.text for detail in box.details)
+        yield f"{box.component.full_title}{f' ({notes})' if notes else ''}{f': {details}' if details else ''}."
+    for arrow in scene.arrows:
+        ends = f"{scene.get_title(arrow.source)} to {'and from ' * arrow.is_two_way}{scene.get_title(arrow.target)}"
+        ports = f" on port {', '.join(arrow.ports)}" if arrow.ports else ""
+        encryption = "" if arrow.style == "unknown" else _LINE_LEGEND[arrow.style]
+        yield ", ".join(filter(None, (ends + ports, arrow.caption, encryption, arrow.history))) + "."
+
+
+def _escape(text: str) -> str:
+    return escape(replace_nonprintable(text))
+
+
+def _draw_rect(rect: Rect, classes: str, radius: int) -> str:
+    size = f'width="{rect.right - rect.left}" height="{rect.bottom - rect.top}"'
+    return f'<rect class="{classes}" x="{rect.left}" y="{rect.top}" {size} rx="{radius}"/>'
+
+
+def _draw_text(text: str, classes: str, x: int, top: int) -> str:
+    return f'<text class="{classes.strip()}" x="{x}" y="{top + 12}">{_escape(text)}</text>'
+
+
+def _draw_frame(frame: Frame) -> str:
+    outline = _draw_rect(frame.rect, "cluster" if frame.title == CLUSTER_TITLE else "group", 10)
+    return outline + _draw_text(frame.title, "frame", frame.title_rect.left, frame.title_rect.top)
+
+
+def _draw_box(placed: PlacedBox) -> str:
+    """Return the SVG group for a box: its outline, icon and text, and a tag if the box has changed."""
+    component, rect, status = placed.box.component, placed.rect, placed.box.status
+    # the text of a bar across the cluster is centered
+    left = rect.left + PADDING if rect.right - rect.left < 360 else (rect.left + rect.right) // 2 - 84
+    shapes = []
+    if component.location == "node":
+        shapes += [
+            _draw_rect(Rect(rect.left + d, rect.top - d, rect.right - d, rect.bottom), "card", 7) for d in (8, 4)
+        ]
+    shapes.append(_draw_rect(rect, "card", 7))
+    fallback = "globe" if component.location == "outside" else "gateway" if "-gateway" in component.role else "pods"
+    icon = _ICONS[_ROLE_ICONS.get(component.role, fallback)]
+    shapes.append(f'<path class="icon" transform="translate({left} {placed.text_top - 1})" d="{icon}"/>')
+    for index, line in enumerate(placed.lines):
+        x, top = left + ICON_WIDTH * (line.kind == "title"), placed.text_top + index * LINE_HEIGHT
+        shapes.append(_draw_text(line.text, f"{line.kind} {line.status}", x, top + (-1 if line.kind == "title" else 1)))
+    if status:
+        tag = Rect(rect.right - 64, rect.top - 8, rect.right - 8, rect.top + 6)
+        shapes += [_draw_rect(tag, "tag", 7), _draw_text(status, "tag", tag.left + 28, tag.top - 2)]
+    kind = "servers" if component.key == SERVERS else "installed" if component.is_installed else "foreign"
+    return f'<g class="{f"box {kind} {status}".strip()}">{"".join(shapes)}</g>'
+
+
+def _move_toward(start: Point, end: Point, distance: int) -> Point:
+    """Return the point at a distance from `start`, on the horizontal or vertical line to `end`."""
+    dx, dy = ((b > a) - (b < a) for a, b in zip(start, end, strict=True))
+    return start[0] + dx * distance, start[1] + dy * distance
+
+
+def _draw_arrow(placed: PlacedArrow) -> str:
+    """Return the SVG group for an arrow: a line with rounded corners, and one or two arrowheads."""
+    arrow, points = placed.arrow, placed.points
+    start = _move_toward(points[0], points[1], 7 * arrow.is_two_way)
+    path = f"M{start[0]} {start[1]}"
+    for (before, corner), (_, after) in pairwise(pairwise(points)):
+        (x1, y1), (x2, y2) = _move_toward(corner, before, 5), _move_toward(corner, after, 5)
+        path += f"L{x1} {y1}Q{corner[0]} {corner[1]} {x2} {y2}"
+    end = _move_toward(points[-1], points[-2], 7)
+    heads = _format_head(points[-1], points[-2]) + (_format_head(points[0], points[1]) if arrow.is_two_way else "")
     return (
-        f'<svg class="picture" xmlns="http://www.w3.org/2000/svg" viewBox="0 {min_y} {width} {height}" role="img" '
-        f'aria-labelledby="picture-title picture-text">\n'
-        f'<title id="picture-title">{_escape_and_truncate(title)}</title>\n'
-        f'<desc id="picture-text">{_escape_and_truncate(" ".join(describe_diagram(changes, lines)))}</desc>\n'
-        f"<style>{_STYLE}</style>\n"
-        + "\n".join(body)
-        + f"\n{_draw_legend(min_y + height - _LEGEND_HEIGHT + 10, changes)}\n</svg>\n"
+        f'<g class="{f"arrow {arrow.status}".strip()}"><path class="line {arrow.style}" d="{path}L{end[0]} {end[1]}"/>'
+        f'<path class="head" d="{heads}"/></g>'
     )
 
 
-def describe_diagram(changes: Sequence[BoxChange], lines: Sequence[Connection]) -> Iterator[str]:
-    """Yield the sentences of the diagram's alt text."""
-    titles = {change.box.key: change.box.title for change in changes}
-    for change in changes:
-        facts = f": {', '.join(change.box.details)}" if change.box.details else ""
-        before = f" (before: {', '.join(change.before)})" if change.before else ""
-        yield f"{change.box.title}{f' ({change.what})' if change.what else ''}{facts}{before}."
-    for line in lines:
-        ports = f" on port {', '.join(map(str, line.ports))}" if line.ports else ""
-        yield f"{titles[line.start]} to {titles[line.end]}{ports}{', with TLS' if line.encrypted else ''}."
+def _format_head(tip: Point, previous: Point) -> str:
+    x, y = _move_toward(tip, previous, 9)
+    dx, dy = (0, 4) if y == tip[1] else (4, 0)
+    return f"M{tip[0]} {tip[1]}L{x + dx} {y + dy}L{x - dx} {y - dy}Z"
 
 
-def _get_grid_cell(key: str) -> tuple[int, int]:
-    column, row = bundle.load_table("diagram")["boxes"][key]["at"]
-    return column, row
-
-
-def _locate_cell_corner(column: int, row: int) -> tuple[int, int]:
-    return _MARGIN + column * (_WIDTH + _COLUMN_GAP), _MARGIN + row * (_HEIGHT + _ROW_GAP)
-
-
-def _escape_and_truncate(text: str, limit: int = 0) -> str:
-    """Escape a string for XML, truncated to `limit` characters unless `limit` is 0."""
-    text = replace_nonprintable(text)
-    return escape(text if not limit or len(text) <= limit else text[: limit - 1] + "…")
-
-
-def _draw_box(change: BoxChange) -> str:
-    """Return the SVG group for a box: its outline, its title and up to two lines of details."""
-    x, y = _locate_cell_corner(*_get_grid_cell(change.box.key))
-    sign = f"{_SIGNS[change.what]} " if change.what else ""
-    texts = [
-        f'<text class="title" x="{x + 10}" y="{y + 22}">'
-        f"{sign}{_escape_and_truncate(change.box.title, _MAX_TITLE_LENGTH)}</text>"
-    ]
-    texts += [
-        f'<text class="fact" x="{x + 10}" y="{y + 40 + 16 * number}">'
-        f"{_escape_and_truncate(fact, _MAX_FACT_LENGTH)}</text>"
-        for number, fact in enumerate(change.box.details[:2])
-    ]
-    return (
-        f'<g class="{change.what or "same"}"><rect x="{x}" y="{y}" width="{_WIDTH}" height="{_HEIGHT}" rx="6"/>'
-        f"{''.join(texts)}</g>"
+def _draw_label(placed: PlacedArrow, *, is_narrow: bool) -> str:
+    """Return the SVG group for an arrow's label. Labels at the cluster boundary stand out."""
+    rect, arrow = placed.label_rect, placed.arrow
+    x = rect.right - 5 if is_narrow else (rect.left + rect.right) // 2
+    texts = (
+        _draw_text(text, "", x, rect.top + 1 + index * LABEL_LINE_HEIGHT) for index, text in enumerate(placed.label)
     )
+    classes = " ".join(filter(None, ("label", "entry" * arrow.is_entry, arrow.status)))
+    return f'<g class="{classes}">{_draw_rect(rect, "pill", 5)}{"".join(texts)}</g>'
 
 
-def _locate_endpoints(line: Connection) -> tuple[tuple[float, float], tuple[float, float]]:
-    """Return the points where a line leaves one box and meets the other."""
-    (column, row), (to_column, to_row) = _get_grid_cell(line.start), _get_grid_cell(line.end)
-    (x, y), (to_x, to_y) = _locate_cell_corner(column, row), _locate_cell_corner(to_column, to_row)
-    if row == to_row:
-        middle = y + _HEIGHT / 2
-        return ((x + _WIDTH, middle), (to_x, middle)) if column < to_column else ((x, middle), (to_x + _WIDTH, middle))
-    # offset diagonal lines so that they attach at different points of an edge
-    offset = (to_column - column) * _WIDTH * 0.3
-    start, end = x + _WIDTH / 2 + offset, to_x + _WIDTH / 2 - offset
-    return ((start, y + _HEIGHT), (end, to_y)) if row < to_row else ((start, y), (end, to_y + _HEIGHT))
-
-
-def _draw_arrow(line: Connection) -> Iterator[str]:
-    """Yield the SVG paths for a connection's line and arrowhead."""
-    (x, y), (to_x, to_y) = _locate_endpoints(line)
-    length = ((to_x - x) ** 2 + (to_y - y) ** 2) ** 0.5
-    unit_x, unit_y = (to_x - x) / length, (to_y - y) / length
-    back_x, back_y = to_x - _ARROW_SIZE * 1.4 * unit_x, to_y - _ARROW_SIZE * 1.4 * unit_y
-    side_x, side_y = -unit_y * _ARROW_SIZE * 0.6, unit_x * _ARROW_SIZE * 0.6
-    tls = " tls" if line.encrypted else ""
-    yield f'<path class="line{tls}" d="M{x:.0f} {y:.0f}L{back_x:.1f} {back_y:.1f}"/>'
-    points = ((to_x, to_y), (back_x + side_x, back_y + side_y), (back_x - side_x, back_y - side_y))
-    yield f'<path class="head{tls}" d="M{"L".join(f"{px:.1f} {py:.1f}" for px, py in points)}Z"/>'
-
-
-def _draw_port_label(line: Connection) -> str:
-    """Return the SVG label with a connection's ports, placed at the middle of its line."""
-    (x, y), (to_x, to_y) = _locate_endpoints(line)
-    ports = [str(port) for port in line.ports]
-    text = ", ".join(ports[:2]) + ("…" if len(ports) > 2 else "")
-    middle, anchor = ((x + to_x) / 2, "middle") if x != to_x else (x + 7, "start")
-    height = (y + to_y) / 2 + (-5 if y == to_y else 4)
-    return f'<text class="port" x="{middle:.0f}" y="{height:.0f}" text-anchor="{anchor}">{text}</text>'
-
-
-def _draw_legend(y: int, changes: Sequence[BoxChange]) -> str:
-    """Return the SVG legend that explains the line styles and the change symbols in use."""
-    signs = [f"{_SIGNS[status]} {status}" for status in _SIGNS if any(change.what == status for change in changes)]
-    caption = "; ".join(filter(None, ("numbers are ports", ", ".join(signs))))
-    return (
-        f'<path class="line tls" d="M{_MARGIN} {y + 8}h30"/>'
-        f'<text class="fact" x="{_MARGIN + 38}" y="{y + 12}">TLS</text>'
-        f'<path class="line" d="M{_MARGIN + 110} {y + 8}h30"/>'
-        f'<text class="fact" x="{_MARGIN + 148}" y="{y + 12}">no TLS</text>'
-        f'<text class="fact" x="{_MARGIN + 230}" y="{y + 12}">{escape(caption)}</text>'
-    )
+def _draw_legend(scene: Scene, layout: Layout) -> tuple[list[str], int]:
+    """Return the legend entries for the styles in use, and the height of the diagram with its legend."""
+    styles = {arrow.style for arrow in scene.arrows}
+    statuses = {arrow.status for arrow in scene.arrows} | {box.status for box in scene.boxes.values()}
+    card = _draw_rect(Rect(0, 2, 24, 14), "card", 3)
+    entries = [
+        (f'<g class="arrow"><path class="line {style}" d="M0 8h24"/></g>', text)
+        for style, text in _LINE_LEGEND.items()
+        if style in styles
+    ]
+    entries += [
+        (f'<g class="installed">{card}</g>', "installed by the chart"),
+        (f'<g class="foreign">{card}</g>', "other"),
+    ]
+    if any(box.component.location == "node" for box in scene.boxes.values()):
+        entries.append((f'<g class="installed">{_draw_rect(Rect(3, -1, 21, 9), "card", 3)}{card}</g>', "on every node"))
+    entries += [(f'<g class="foreign {status}">{card}</g>', status) for status in _STATUSES if status in statuses]
+    shapes, x, y = [], 12, layout.height + 2
+    for symbol, text in entries:
+        width = 30 + measure_text(text, "detail")
+        if x + width > layout.width - 4:
+            x, y = 12, y + 22
+        shapes.append(f'<g transform="translate({x} {y})">{symbol}{_draw_text(text, "detail", 30, 0)}</g>')
+        x += width + 16
+    return shapes, y + 28

@@ -98,7 +98,7 @@ def read_servers(objects: Objects) -> Servers | None:
     ca_source = ca_source or find_vault_secret(data, "serverca.crt")
     replicas = spec.get("replicas")
     agents = tuple(
-        _read_agent_group(role, workload, objects) for role, workload in workloads.items() if workload is not None
+        read_agent_group(role, workload, objects) for role, workload in workloads.items() if workload is not None
     )
     return Servers(
         name=name,
@@ -164,7 +164,7 @@ def find_consul_container(pod: Mapping[str, Any]) -> Mapping[str, Any]:
     )
 
 
-def _read_agent_group(role: str, workload: Mapping[str, Any], objects: Objects) -> AgentGroup:
+def read_agent_group(role: str, workload: Mapping[str, Any], objects: Objects) -> AgentGroup:
     """Read the configuration of a workload's agents: files in ConfigMaps, overridden by command-line options."""
     pod = get_pod_spec(workload)
     agent = find_consul_container(pod)

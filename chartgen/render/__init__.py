@@ -11,7 +11,7 @@ from chartgen.kubernetes.accessors import get_map
 from chartgen.render import components, context, crds, environment, failures, pods, scalar
 from chartgen.render.components import TemplateFile
 from chartgen.render.context import EmbeddedTypeError
-from chartgen.render.document import Document, parse_manifest
+from chartgen.render.document import Document, parse_manifest, split_manifests
 from chartgen.render.environment import ValuesEnvironment
 from chartgen.render.template_cache import TemplateCache
 from chartgen.schema import consul_versions
@@ -23,7 +23,6 @@ from chartgen.values.placeholders import PLACEHOLDER
 T = TypeVar("T")
 
 _ONLY_IF = re.compile(r"^#\s*helm-if:\s*(.+?)\s*$", re.MULTILINE)
-_SEPARATOR = re.compile(r"^---\s*$", re.MULTILINE)
 _CACHE = TemplateCache()
 
 
@@ -183,9 +182,8 @@ def _render_documents(
     """Render a template into documents. `earlier_reads` is added to the `reads` of each document."""
     text, read_paths = reads.track_reads(partial(variables["script"], template.source))
     documents = []
-    # few templates have a separator or a condition, and `in` is much faster than a pattern that starts with `^`
-    for manifest in _SEPARATOR.split(text) if "---" in text else [text]:
-        data = parse_manifest(manifest) if manifest.strip() else None
+    for manifest in split_manifests(text):
+        data = parse_manifest(manifest)
         if isinstance(data, dict) and data:
             _validate_metadata_types(data)
             condition = _ONLY_IF.search(manifest) if "helm-if:" in manifest else None

@@ -8,7 +8,7 @@ from typing import Any
 from chartgen.findings import KeyPath
 from chartgen.kubernetes import auto_join, image_name
 from chartgen.render import components, environment, pods, scalar, templated_text
-from chartgen.render.document import drop_nulls, parse_manifest
+from chartgen.render.document import drop_nulls, parse_manifest, split_manifests
 from chartgen.render.environment import ValuesEnvironment
 from chartgen.render.yaml_writer import format_block_yaml
 from chartgen.schema import consul_versions, names
@@ -59,6 +59,14 @@ def build_template_context(
     def render_objects(source: str) -> Any:
         return parse_manifest(render_once(source))
 
+    def list_open_ports(component: str, source: str) -> Mapping[str, Any]:
+        """Return the ports that the workloads of a template listen on, by who may connect."""
+        # imported lazily: few charts have NetworkPolicies
+        from chartgen.network.workloads import group_open_ports
+
+        manifests = (parse_manifest(text) for text in split_manifests(render_once(source)))
+        return group_open_ports(component, [data for data in manifests if isinstance(data, dict)])
+
     def compute_checksum(*sources: str) -> str:
         """Return the SHA-256 digest of the objects that the given templates render."""
         text = scalar.format_inline_json([render_objects(source) for source in sources])
@@ -100,6 +108,7 @@ def build_template_context(
         "api_gateway_pod_value": lambda key, value: pods.merge_api_gateway_value(key, value, values.get(pods.KEY)),
         "checksum": compute_checksum,
         "objects": render_objects,
+        "open_ports": list_open_ports,
         # renders a shell script for a container's command
         "script": render_once,
         "chart": components.load_chart_metadata(),

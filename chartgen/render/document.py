@@ -146,6 +146,13 @@ def drop_nulls(value: Any) -> Any:
     return [drop_nulls(item) for item in value] if isinstance(value, list) else value
 
 
+def split_manifests(text: str) -> list[str]:
+    """Split a template's output into its non-empty YAML documents."""
+    # few templates have a separator, and `in` is much faster than a pattern that starts with `^`
+    parts = re.split(r"(?m)^---\s*$", text) if "---" in text else [text]
+    return [part for part in parts if part.strip()]
+
+
 def parse_manifest(text: str) -> Any:
     """Parse YAML, dropping null-valued keys. Raise ValueError if it is invalid."""
     return drop_nulls(yaml12.parse_yaml(text))

@@ -108,6 +108,9 @@ def compile_templates() -> str:
     }
     for file in sorted(bundled_paths.TEMPLATES.rglob("*.j2")):
         name = file.relative_to(bundled_paths.TEMPLATES).as_posix()
+        # the HTML report has its own environment and filters
+        if name.startswith("_page/"):
+            continue
         env = get_shared_environment() if "/" in name else get_helm_file_environment()
         code[name] = env.compile(file.read_text(encoding="utf-8"), name, raw=True)
     return compiled_templates.generate_module(code)

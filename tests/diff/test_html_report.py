@@ -5,6 +5,7 @@ from html.parser import HTMLParser
 from pathlib import Path
 
 from tests.support.commands import run_chartgen
+from tests.support.paths import ROOT
 
 
 class PageParser(HTMLParser):
@@ -47,3 +48,50 @@ def test_report_shows_an_upgrade(tmp_path: Path) -> None:
     assert "Upgrade impact" in done.stdout and "The upgrade will be rejected" in done.stdout
     alone = run_chartgen("page", "-f", "new.yaml", "--format", "svg", cwd=tmp_path)
     assert alone.stdout.startswith("<svg") and "± Servers" not in alone.stdout
+
+
+def render_page(directory: Path, new: str, old: str = "") -> str:
+    """Return the report for new values, or for the upgrade from old values."""
+    (directory / "new.yaml").write_text(new)
+    (directory / "old.yaml").write_text(old)
+    done = run_chartgen("page", "-f", "new.yaml", "--lenient", *(("--from", "old.yaml") if old else ()), cwd=directory)
+    assert done.returncode == 0, done.stderr
+    return done.stdout
+
+
+def list_texts(html: str, tag: str) -> list[str]:
+    """Return the text of each element with this tag."""
+    elements = re.findall(rf"<{tag}\b[^>]*>(.*?)</{tag}>", html, re.DOTALL)
+    return [" ".join(re.sub("<[^>]*>", "", element).split()) for element in elements]
+
+
+def test_upgrade_report_has_the_verdict_then_steps_then_workloads(tmp_path: Path) -> None:
+    new = "server: {replicas: 3, storage: 20Gi}\nmeshGateway: {enabled: true}\n"
+    html = render_page(tmp_path, new, "server: {replicas: 3}\nsyncCatalog: {enabled: true}\n")
+    verdict, *sections = list_texts(html, "h2")
+    assert "will be rejected" in verdict and sections[:3] == ["Steps", "Diagram", "Changed objects"]
+    assert any(command.startswith("chartgen runbook resize-storage") for command in list_texts(html, "pre"))
+    assert re.findall(r"<details( open)?>\n<summary>(Workloads \(|RBAC)", html) == [
+        (" open", "Workloads ("),
+        ("", "RBAC"),
+    ]
+    rows = {row.split()[1]: row for row in list_texts(html, "tr") if "Deployment/" in row}
+    assert "its pods will start" in rows["Deployment/consul-consul-mesh-gateway"]
+    assert "its pods will stop" in rows["Deployment/consul-consul-sync-catalog"]
+
+
+def test_federation_secret_is_copied_from_the_primary(tmp_path: Path) -> None:
+    html = render_page(tmp_path, (ROOT / "examples" / "federation-secondary.yaml").read_text())
+    assert any(row.startswith("consul-federation you, as a copy from the primary") for row in list_texts(html, "tr"))
+    assert list_texts(html, "pre")[0].startswith("kubectl get secret consul-federation --namespace NAMESPACE")
+
+
+def test_credentials_in_addresses_are_not_shown(tmp_path: Path) -> None:
+    secret = "wJalrXUtnFEMIK7MDENGbPxRfiCY"
+    html = render_page(
+        tmp_path,
+        f"client: {{enabled: true, join: ['provider=aws tag_key=a tag_value=b secret_access_key={secret}']}}\n"
+        f"ui: {{metrics: {{enabled: true, baseURL: 'https://user:{secret}@metrics.example.com'}}}}\n",
+    )
+    assert secret not in html
+    assert "auto-join (aws)" in html and "metrics.example.com" in html

@@ -64,6 +64,16 @@ def test_each_port_of_a_component_is_open(path):
             assert set(list_ports(template)) <= open_ports.get(component, set()), component
 
 
+def test_policies_are_the_same_with_install_time_ports_and_labels():
+    values = {**OPEN, "meshGateway": {"enabled": True}, "dns": {"proxy": {"enabled": True}}}
+    late = ["global.extraLabels", "server.ports.serflan.port", "meshGateway.containerPort", "dns.proxy.port"]
+    baked, deferred = (
+        [data["spec"] for _, data in chartgen.compile(values, late=keys).objects() if data["kind"] == "NetworkPolicy"]
+        for keys in ([], late)
+    )
+    assert len(baked) == 4 and deferred == baked
+
+
 def test_policy_that_blocks_the_proxy_port_is_reported():
     assert list_findings(POLICY % ", ".join(PORTS)) == []
     [(line, message)] = list_findings(POLICY % ", ".join(PORTS[:1] + PORTS[2:]))

@@ -7,7 +7,12 @@ from chartgen.chart.requirements.commands import format_create_command
 from chartgen.values.user_text import format_code_block, format_code_cell
 
 _MAX_SUMMARIZED_SECRETS = 3
-_OWNERS = {"user": "you", "primary": "you, as a copy from the primary datacenter", "job": "the chart, at run time"}
+OWNERS = {
+    "user": "you",
+    "primary": "you, as a copy from the primary datacenter",
+    "job": "the chart, at run time",
+    "chart": "the chart",
+}
 
 
 def summarize_requirements(requirements: Requirements) -> str:
@@ -26,7 +31,7 @@ def summarize_requirements(requirements: Requirements) -> str:
 
 def format_requirements_section(requirements: Requirements) -> str:
     """Return the body of the README section that lists all requirements, as Markdown."""
-    lines = [f"- {item}" for item in _list_cluster_requirements(requirements)]
+    lines = [f"- {item}" for item in list_cluster_requirements(requirements)]
     lines += ["", "| workload | pods | requests per pod | host ports | node constraints |", "|---|---|---|---|---|"]
     lines += [_format_workload_row(workload) for workload in requirements.workloads if not workload.is_test]
     if secrets := [secret for secret in requirements.secrets if secret.owner != "chart"]:
@@ -60,7 +65,7 @@ def _describe_secret(secret: SecretRequirement) -> str:
     return f"{text} with {'key' if len(keys) == 1 else 'keys'} {', '.join(keys)}" if keys else text
 
 
-def _list_cluster_requirements(requirements: Requirements) -> Iterator[str]:
+def list_cluster_requirements(requirements: Requirements) -> Iterator[str]:
     """Yield a Markdown list item for each requirement on the cluster as a whole."""
     total = requirements.requests
     has_daemon_set = any(workload.pods is None for workload in requirements.workloads)
@@ -81,14 +86,18 @@ def _list_cluster_requirements(requirements: Requirements) -> Iterator[str]:
 
 
 def _format_workload_row(workload: Workload) -> str:
-    cells = (
+    return f"| {' | '.join(list_workload_cells(workload))} |"
+
+
+def list_workload_cells(workload: Workload) -> tuple[str, ...]:
+    """Return a workload's name, pods, requests, host ports and node constraints, as Markdown."""
+    return (
         f"{workload.kind} {workload.name}{' (hook)' if workload.hooks else ''}",
         "one per node" if workload.pods is None else str(workload.pods),
         _format_resources(*workload.requests),
         ", ".join(f"{port}/{protocol}" for port, protocol in workload.host_ports),
         ", ".join(_list_node_constraints(workload)),
     )
-    return f"| {' | '.join(cells)} |"
 
 
 def _list_node_constraints(workload: Workload) -> Iterator[str]:
@@ -108,7 +117,7 @@ def _list_node_constraints(workload: Workload) -> Iterator[str]:
 
 def _format_secret_row(secret: SecretRequirement) -> str:
     keys = ", ".join(format_code_cell(key.name) for key in secret.keys if secret.is_prerequisite)
-    return f"| {secret.kind} {format_code_cell(secret.name)} | {keys} | {_OWNERS[secret.owner]} |"
+    return f"| {secret.kind} {format_code_cell(secret.name)} | {keys} | {OWNERS[secret.owner]} |"
 
 
 def _format_resources(cpu: float, memory: float) -> str:

@@ -1,0 +1,1 @@
+"""The components of a release and the connections between them, derived from its rendered objects."""

@@ -1,0 +1,137 @@
+"""Collect the components and connections of a topology while the objects are read."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any
+
+from chartgen.impact.servers import AgentGroup, iter_config_files, read_agent_group
+from chartgen.network.addresses import Address, parse_port
+from chartgen.network.model import EXTERNAL_SERVERS, SERVERS, Component, Connection, Location, Port, Topology
+from chartgen.network.workloads import Listener, Workload
+
+WORKLOAD_KINDS = ("DaemonSet", "Deployment", "StatefulSet")
+
+
+class TopologyBuilder:
+    """The objects of a release, and the components and connections found in them so far."""
+
+    def __init__(self, objects: Sequence[Mapping[str, Any]]) -> None:
+        self.objects = objects
+        self.components: dict[str, Component] = {}
+        self.jobs = [Workload(data) for data in self.select_objects("Job")]
+        # the long-running workloads, and the configuration of the Consul agents among them, by component key
+        self.workloads: dict[str, Workload] = {}
+        self.agents: dict[str, AgentGroup] = {}
+        self.config_files: dict[str, list[Mapping[str, Any]]] = {}
+        for data in self.select_objects(*WORKLOAD_KINDS):
+            workload = Workload(data)
+            key = self._choose_key(workload)
+            self.workloads[key] = workload
+            if key in (SERVERS, "client"):
+                self.agents[key] = read_agent_group(key, data, objects)
+                self.config_files[key] = [options for _, options in iter_config_files(workload.pod, objects)]
+        # the ports and purposes of each connection; the key has neither
+        self._connections: dict[Connection, tuple[dict[Port, None], dict[str, None]]] = {}
+
+    def _choose_key(self, workload: Workload) -> str:
+        if workload.role in ("ingress-gateway", "terminating-gateway"):
+            key = f"{workload.role}/{get_gateway_name(workload)}"
+        else:
+            key = workload.role
+        return key if workload.description and key not in self.workloads else f"{workload.kind}/{workload.name}"
+
+    def select_objects(self, *kinds: str) -> list[Mapping[str, Any]]:
+        """Return the objects of these kinds."""
+        return [data for data in self.objects if data.get("kind") in kinds]
+
+    def select_workloads(self, selector: Mapping[str, Any]) -> dict[str, Workload]:
+        """Return the workloads whose pods have the selector's labels, by component key."""
+        return {key: workload for key, workload in self.workloads.items() if workload.has_labels(selector)}
+
+    def add(self, key: str, title: str, location: Location = "cluster", **details: str) -> str:
+        """Add a component that the chart does not create, unless it exists. Return its key."""
+        self.components.setdefault(key, Component(key, key, title, location))
+        self.describe(key, **details)
+        return key
+
+    def describe(self, key: str, **details: str) -> None:
+        """Add the non-empty details to a component."""
+        component = self.components[key]
+        added = {subject: text for subject, text in details.items() if text}
+        self.components[key] = component._replace(details={**component.details, **added})
+
+    def add_remote(self, key: str, title: str, address: Address) -> str:
+        """Add the component at an address, or add the address to the component's details. Return its key."""
+        self.add(key, title, "cluster" if address.is_in_cluster else "outside")
+        self.describe(key, **{f"host {address.host}": address.host})
+        return key
+
+    def resolve_servers(self, address: Address) -> str:
+        """Return the key of the Consul servers at an address, adding them if they are not the release's servers."""
+        servers = self.workloads.get(SERVERS)
+        if servers is not None and address.is_in_cluster:
+            names = {servers.name, "${CONSUL_FULLNAME}-server"}
+            if address.host.startswith("auto-join") or names & {*address.host.split(".")}:
+                return SERVERS
+        title = "Servers of another release" if address.is_in_cluster else "External servers"
+        return self.add_remote(EXTERNAL_SERVERS, title, address)
+
+    def connect(
+        self,
+        source: str,
+        target: str,
+        ports: Iterable[Port],
+        encryption: str,
+        purpose: str,
+        *,
+        via: str = "",
+        is_common: bool = False,
+    ) -> None:
+        """Add a connection, or extend the connection that has the same ends and encryption."""
+        # gossip stays separate, because it is not protected by TLS even if both are disabled
+        kind = "gossip" if "gossip" in purpose else ""
+        key = Connection(source, target, (), encryption, kind, via, is_common)
+        known_ports, purposes = self._connections.setdefault(key, ({}, {}))
+        known_ports.update(dict.fromkeys(ports))
+        purposes[purpose] = None
+
+    def connect_to_listeners(self, source: str, target: str, pattern: str, purpose: str = "") -> None:
+        """Add a connection to the ports of a workload whose names match a glob."""
+        for listener in self.workloads[target].select_listeners(pattern):
+            port = Port(parse_port(listener.number), listener.protocol)
+            self.connect(source, target, [port], self.get_encryption(target, listener), purpose or listener.purpose)
+
+    def get_encryption(self, key: str, listener: Listener) -> str:
+        """Return how the traffic to a workload's listener is encrypted."""
+        if listener.encryption == "agent":
+            return self.get_rpc_encryption(key)
+        return self.get_gossip_encryption(key) if listener.encryption == "gossip" else listener.encryption
+
+    def get_rpc_encryption(self, key: str) -> str:
+        """Return how an agent's RPC and gRPC traffic is encrypted."""
+        return "TLS" if self.workloads[key].select_listeners("https") else "none"
+
+    def get_gossip_encryption(self, key: str) -> str:
+        """Return how an agent's gossip is encrypted."""
+        agent = self.agents.get(key)
+        if agent is not None and agent.gossip_key:
+            return "gossip key"
+        return "unknown" if agent is None or agent.loaded_volumes else "none"
+
+    def build(self) -> Topology:
+        """Return the topology, with the connections grouped by source."""
+        order = {key: index for index, key in enumerate(self.components)}
+        connections = [
+            key._replace(ports=tuple(sorted(ports, key=lambda port: port.number or 0)), purpose=", ".join(purposes))
+            for key, (ports, purposes) in self._connections.items()
+        ]
+        return Topology(self.components, tuple(sorted(connections, key=lambda connection: order[connection.source])))
+
+
+def get_gateway_name(workload: Workload) -> str:
+    """Return the name of a gateway in Consul."""
+    return str(workload.annotations.get("consul.hashicorp.com/gateway-consul-service-name") or workload.name)
+
+
+def list_known_ports(address: Address, *protocols: str) -> list[Port]:
+    """Return an address's port for each protocol (TCP by default), or nothing if the port is unknown."""
+    return [Port(address.port, protocol) for protocol in protocols or ("TCP",)] if address.port else []

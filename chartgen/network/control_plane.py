@@ -1,0 +1,111 @@
+"""Find the connections from workloads and Jobs to the Consul servers, the Kubernetes API and Vault."""
+
+from collections.abc import Iterator
+
+from chartgen.kubernetes.accessors import get_map
+from chartgen.network.addresses import parse_address, parse_port
+from chartgen.network.agents import list_strings
+from chartgen.network.builder import TopologyBuilder, list_known_ports
+from chartgen.network.model import EXTERNAL_SERVERS, KUBERNETES_API, REMOTE, SERVERS, Component, Port
+from chartgen.network.workloads import Workload, list_maps
+
+_JOBS = "jobs"
+# the port of the Service `kubernetes`, through which pods call the API server
+_API_PORT = Port(443)
+
+
+def connect_to_servers(builder: TopologyBuilder) -> None:
+    """Add the connections of all workloads and Jobs to the servers' APIs."""
+    if builder.jobs:
+        builder.components[_JOBS] = Component(
+            _JOBS, _JOBS, "Jobs", details={"when": "setup and cleanup"}, is_installed=True
+        )
+    for key, workload in _list_pods(builder):
+        connect_like_workload(builder, key, workload)
+
+
+def _list_pods(builder: TopologyBuilder) -> list[tuple[str, Workload]]:
+    """Return each workload and Job with the key of its component."""
+    return [*builder.workloads.items(), *((_JOBS, job) for job in builder.jobs)]
+
+
+def connect_like_workload(builder: TopologyBuilder, key: str, workload: Workload) -> None:
+    """Connect a component to the servers that a workload's environment and flags specify."""
+    environment = workload.environment
+
+    def connect(host: str, port: object, purpose: str, *, has_tls: bool) -> None:
+        address = parse_address(host)._replace(port=parse_port(port))
+        target = builder.resolve_servers(address)
+        builder.connect(key, target, list_known_ports(address), "TLS" if has_tls else "none", purpose)
+
+    if host := environment.get("CONSUL_ADDRESSES"):
+        has_tls = environment.get("CONSUL_USE_TLS") == "true"
+        connect(host, environment.get("CONSUL_HTTP_PORT"), "HTTP API", has_tls=has_tls)
+        connect(host, environment.get("CONSUL_GRPC_PORT"), "gRPC", has_tls=has_tls)
+    if host := workload.get_flag("addresses"):
+        connect(host, workload.get_flag("grpc-port"), "gRPC", has_tls="-tls-disabled" not in workload.script)
+    if host := workload.get_flag("server-addr"):
+        connect(host, workload.get_flag("server-port"), "HTTP API", has_tls=True)
+    if url := environment.get("CONSUL_HTTP_ADDR"):
+        address = parse_address(url)
+        if "HOST_IP" in address.host and "client" in builder.workloads:
+            builder.connect(key, "client", list_known_ports(address), address.encryption, "HTTP API")
+        elif not address.is_loopback:
+            connect(address.host, address.port, "HTTP API", has_tls=address.scheme == "https")
+
+
+def connect_to_kubernetes(builder: TopologyBuilder) -> None:
+    """Add the calls to the Kubernetes API, and the API server's calls to the injector."""
+    for key, workload in _list_pods(builder):
+        purpose = "Manages Secrets and resources" if key == _JOBS else workload.description.get("uses_api")
+        if any("provider=k8s" in address for address in workload.flags.get("retry-join", ())):
+            purpose = "Cloud auto-join"
+        if purpose:
+            builder.add(KUBERNETES_API, "Kubernetes API server")
+            builder.connect(key, KUBERNETES_API, [_API_PORT], "TLS", purpose, is_common=key == "prometheus")
+        if url := workload.get_flag("auth-method-host"):
+            caller = EXTERNAL_SERVERS if EXTERNAL_SERVERS in builder.components else REMOTE
+            if caller in builder.components:
+                address = parse_address(url, _API_PORT.number)
+                builder.add(KUBERNETES_API, "Kubernetes API server", address=address.host)
+                builder.connect(caller, KUBERNETES_API, list_known_ports(address), "TLS", "Verifies ACL logins")
+    if "connect-injector" in builder.workloads:
+        _connect_webhooks(builder, builder.workloads["connect-injector"])
+
+
+def _connect_webhooks(builder: TopologyBuilder, injector: Workload) -> None:
+    """Connect the API server to the injector's webhook port, through the injector's Service."""
+    for service in builder.select_objects("Service"):
+        spec = get_map(service, "spec")
+        for port in list_maps(spec, "ports") if injector.has_labels(get_map(spec, "selector")) else ():
+            listener = injector.find_listener(port.get("targetPort") or port.get("port"))
+            if listener is not None and listener.name == "webhook-server":
+                ports = [Port(parse_port(port.get("port")), target=parse_port(listener.number))]
+                builder.connect(KUBERNETES_API, "connect-injector", ports, listener.encryption, listener.purpose)
+
+
+def connect_to_vault(builder: TopologyBuilder) -> None:
+    """Add the connections of Vault Agent sidecars, and of servers that use Vault as the mesh CA."""
+    for url in _iter_ca_addresses(builder):
+        address = parse_address(url)
+        builder.add_remote("vault", "Vault", address)
+        builder.connect(SERVERS, "vault", list_known_ports(address), address.encryption, "Mesh CA")
+    for key, workload in _list_pods(builder):
+        if workload.annotations.get("vault.hashicorp.com/agent-inject") != "true":
+            continue
+        if url := str(workload.annotations.get("vault.hashicorp.com/service") or ""):
+            address = parse_address(url)
+            builder.add_remote("vault", "Vault", address)
+            builder.connect(key, "vault", list_known_ports(address), address.encryption, "Secrets", is_common=True)
+        else:
+            builder.add("vault", "Vault", "outside", agent="address set by the Vault Agent injector")
+            builder.connect(key, "vault", [], "unknown", "Secrets", is_common=True)
+
+
+def _iter_ca_addresses(builder: TopologyBuilder) -> Iterator[str]:
+    """Yield the address of the mesh CA in each of the servers' configuration files."""
+    for options in builder.config_files.get(SERVERS, ()):
+        # Consul accepts a block as a map, or as a list of maps
+        for connect in (get_map(options, "connect"), *list_maps(options, "connect")):
+            for config in (get_map(connect, "ca_config"), *list_maps(connect, "ca_config")):
+                yield from list_strings(config, "address")

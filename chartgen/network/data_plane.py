@@ -1,0 +1,86 @@
+"""Find the connections between mesh workloads, gateways and other datacenters."""
+
+from chartgen import bundle
+from chartgen.kubernetes.accessors import get_map
+from chartgen.network.addresses import parse_address
+from chartgen.network.agents import list_option_strings
+from chartgen.network.builder import TopologyBuilder, list_known_ports
+from chartgen.network.control_plane import connect_like_workload
+from chartgen.network.model import MESH, REMOTE, SERVERS, Port
+from chartgen.network.workloads import Workload
+
+_TRAFFIC = "Service traffic"
+
+
+def connect_proxies(builder: TopologyBuilder) -> None:
+    """Add the pods that the injector creates or changes, and the traffic between all proxies."""
+    injector = builder.workloads.get("connect-injector")
+    if injector is not None:
+        _add_injected_pods(builder, injector)
+    for key, workload in builder.workloads.items():
+        if workload.role == "terminating-gateway":
+            builder.connect(key, builder.add("services", "External services", "outside"), [], "unknown", _TRAFFIC)
+        if key == "mesh-gateway":
+            _connect_mesh_gateway(builder, injector)
+        if injector is None:
+            continue
+        if workload.role in ("ingress-gateway", "mesh-gateway"):
+            _connect_to_sidecars(builder, key)
+        if workload.role in ("mesh-gateway", "terminating-gateway"):
+            builder.connect_to_listeners(MESH, key, "gateway")
+        if workload.role == "consul-telemetry-collector" and injector.get_flag("enable-telemetry-collector") == "true":
+            builder.connect_to_listeners(MESH, key, "proxy")
+
+
+def _connect_to_sidecars(builder: TopologyBuilder, key: str) -> None:
+    builder.connect(key, MESH, [Port(bundle.load_table("network")["sidecar_port"])], "mTLS", _TRAFFIC)
+
+
+def _add_injected_pods(builder: TopologyBuilder, injector: Workload) -> None:
+    """Add the mesh workloads and API gateways. The injector passes its own server address on to both."""
+    selection = "by default" if injector.get_flag("default-inject") == "true" else "by annotation"
+    builder.add(MESH, "Mesh workloads", pods="your pods, each with an Envoy sidecar", injection=f"injected {selection}")
+    connect_like_workload(builder, MESH, injector)
+    _connect_to_sidecars(builder, MESH)
+    for job in builder.jobs:
+        if service_type := job.get_flag("service-type"):
+            key = builder.add("api-gateway", "API gateways", pods="only if you create a Gateway resource")
+            connect_like_workload(builder, key, injector)
+            _connect_to_sidecars(builder, key)
+            if service_type in ("LoadBalancer", "NodePort"):
+                callers = builder.add("callers", "External clients", "outside")
+                builder.connect(
+                    callers, key, [], "unknown", "Listeners of the Gateways that you create", via=service_type
+                )
+
+
+def _connect_mesh_gateway(builder: TopologyBuilder, injector: Workload | None) -> None:
+    """Connect the mesh gateway to federated datacenters, peers and partitions, as far as they are enabled."""
+    configuration = builder.agents[SERVERS].configuration if SERVERS in builder.agents else {}
+    flags = injector.flags if injector is not None else {}
+    is_federated = bool(get_map(configuration, "connect").get("enable_mesh_gateway_wan_federation"))
+    is_peered = flags.get("enable-peering") == ["true"]
+    kinds = {
+        "federated datacenters": is_federated or bool(configuration.get("retry_join_wan")),
+        "cluster peers": is_peered,
+        "other partitions": flags.get("enable-partitions") == ["true"],
+    }
+    if not any(kinds.values()):
+        return
+    builder.add(REMOTE, ", ".join(kind for kind, is_enabled in kinds.items() if is_enabled).capitalize(), "outside")
+    primary = configuration.get("primary_datacenter")
+    if primary and primary != configuration.get("datacenter"):
+        builder.describe(REMOTE, primary=f"primary: {primary}")
+    primary_gateways = [*map(parse_address, list_option_strings(builder, SERVERS, "primary_gateways"))]
+    for address in primary_gateways:
+        builder.add_remote(REMOTE, "", address)
+    ports = [port for address in primary_gateways for port in list_known_ports(address)]
+    builder.connect("mesh-gateway", REMOTE, ports, "mTLS", _TRAFFIC)
+    if is_federated:
+        builder.connect_to_listeners(SERVERS, "mesh-gateway", "gateway", "WAN federation")
+        builder.connect_to_listeners("mesh-gateway", SERVERS, "server", "WAN federation")
+        if primary_gateways or "primary" in builder.components[REMOTE].details:
+            # a secondary's servers dial the primary's gateways directly until their own gateway is registered
+            builder.connect(SERVERS, REMOTE, ports, "mTLS", "First contact with the primary")
+    if is_peered and SERVERS in builder.workloads:
+        builder.connect_to_listeners(SERVERS, "mesh-gateway", "gateway", "Peering, with peerThroughMeshGateways")

@@ -1,0 +1,139 @@
+"""Find how traffic enters the cluster: through load balancers, node ports, Ingresses and host ports."""
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from chartgen.kubernetes.accessors import get_map
+from chartgen.network.addresses import parse_address, parse_port
+from chartgen.network.builder import TopologyBuilder
+from chartgen.network.model import REMOTE, Component, Port
+from chartgen.network.workloads import Listener, list_maps
+
+# the Services that are components of their own, by `component` label
+_SERVICE_TITLES = {"ui": "UI Service", "dns": "DNS Service"}
+# the key and title of whoever connects from outside, by the role of the exposed component
+_CALLERS = {
+    "ingress-gateway": ("callers", "External clients"),
+    "ui": ("browsers", "UI users"),
+    "dns": ("resolvers", "DNS clients"),
+    "dns-proxy": ("resolvers", "DNS clients"),
+    "server": ("agents", "External agents and proxies"),
+    "client": ("nodes", "Node network"),
+}
+
+
+def connect_entry_points(builder: TopologyBuilder) -> None:
+    """Add the UI and DNS Services, and a connection for each port that is reachable from outside the cluster."""
+    services = {str(get_map(data, "metadata").get("name")): data for data in builder.select_objects("Service")}
+    for service in services.values():
+        _connect_service(builder, service)
+    for ingress in builder.select_objects("Ingress"):
+        _connect_ingress(builder, get_map(ingress, "spec"), services)
+    for key, workload in builder.workloads.items():
+        via = "host network" if workload.pod.get("hostNetwork") else "host port"
+        for listener in (*workload.listeners, *workload.other_listeners):
+            number = listener.number if via == "host network" and listener.sources != "pods" else listener.host_port
+            if number:
+                port = _build_port(number, listener.protocol, listener.number)
+                encryption = builder.get_encryption(key, listener)
+                builder.connect(_add_caller(builder, key), key, [port], encryption, listener.purpose, via=via)
+    if REMOTE in builder.components:
+        _connect_wan_address(builder)
+
+
+def _build_port(number: object, protocol: str, target: object) -> Port:
+    return Port(parse_port(number), protocol, None if target == number else parse_port(target))
+
+
+def _add_caller(builder: TopologyBuilder, key: str) -> str:
+    """Add the component that connects to an exposed component from outside, and return its key."""
+    if key == "mesh-gateway" and REMOTE in builder.components:
+        return REMOTE
+    caller, title = _CALLERS.get(builder.components[key].role, (f"callers/{key}", "External network"))
+    return builder.add(caller, title, "outside")
+
+
+def _get_service_key(service: Mapping[str, Any]) -> str:
+    """Return the key of a Service that is a component of its own, or ""."""
+    label = str(get_map(get_map(service, "metadata"), "labels").get("component"))
+    return label if label in _SERVICE_TITLES else ""
+
+
+def _iter_endpoints(
+    builder: TopologyBuilder, service: Mapping[str, Any]
+) -> Iterator[tuple[Mapping[str, Any], str, Listener]]:
+    """Yield each port of a Service with each component and listener that the port forwards to."""
+    spec = get_map(service, "spec")
+    for key, workload in builder.select_workloads(get_map(spec, "selector")).items():
+        for port in list_maps(spec, "ports"):
+            listener = workload.find_listener(port.get("targetPort") or port.get("port"), port.get("protocol") or "TCP")
+            if listener is not None:
+                yield port, key, listener
+
+
+def _connect_service(builder: TopologyBuilder, service: Mapping[str, Any]) -> None:
+    """Add the connections into a Service from outside, and from the UI and DNS Services to their pods."""
+    spec, own_key = get_map(service, "spec"), _get_service_key(service)
+    service_type = str(spec.get("type") or "ClusterIP")
+    via = (
+        service_type if service_type in ("LoadBalancer", "NodePort") else "external IP" * bool(spec.get("externalIPs"))
+    )
+    endpoints = [*_iter_endpoints(builder, service)]
+    numbers = ", ".join(dict.fromkeys(str(port.get("port")) for port in list_maps(spec, "ports")))
+    if own_key:
+        builder.components[own_key] = Component(own_key, own_key, _SERVICE_TITLES[own_key], is_installed=True)
+        builder.describe(
+            own_key, service=f"{service_type} · port {numbers}", endpoints="" if endpoints else "selects no pods"
+        )
+    for port, key, listener in endpoints:
+        encryption = builder.get_encryption(key, listener)
+        if own_key:
+            builder.connect(
+                own_key, key, [Port(parse_port(listener.number), listener.protocol)], encryption, listener.purpose
+            )
+        elif builder.components[key].role in ("ingress-gateway", "dns-proxy") and not via:
+            builder.describe(key, service=f"{service_type} · port {numbers}")
+        if via:
+            number = port.get("nodePort") if via == "NodePort" else port.get("port")
+            outer_port = _build_port(number, listener.protocol, port.get("port") if own_key else listener.number)
+            target = own_key or key
+            builder.connect(_add_caller(builder, target), target, [outer_port], encryption, listener.purpose, via=via)
+
+
+def _connect_ingress(builder: TopologyBuilder, spec: Mapping[str, Any], services: Mapping[str, Any]) -> None:
+    """Add the connections through an Ingress, whose controller is assumed to listen on the standard ports."""
+    for rule in list_maps(spec, "rules"):
+        host = rule.get("host")
+        patterns = (host, f"*.{str(host).partition('.')[2]}")
+        has_tls = any(
+            not entry.get("hosts") or any(pattern in entry["hosts"] for pattern in patterns)
+            for entry in list_maps(spec, "tls")
+        )
+        for path in list_maps(rule, "http", "paths"):
+            backend = get_map(get_map(path, "backend"), "service")
+            service, wanted = services.get(str(backend.get("name")), {}), get_map(backend, "port")
+            for port, key, listener in _iter_endpoints(builder, service):
+                if (wanted.get("number") or wanted.get("name")) not in (port.get("port"), port.get("name")):
+                    continue
+                target = _get_service_key(service) or key
+                caller = _add_caller(builder, target)
+                builder.describe(caller, **{f"host {host}": str(host or "")})
+                inner = listener.number if target == key else port.get("port")
+                ports = [_build_port(443 if has_tls else 80, "TCP", inner)]
+                builder.connect(caller, target, ports, "TLS" if has_tls else "none", listener.purpose, via="Ingress")
+
+
+def _connect_wan_address(builder: TopologyBuilder) -> None:
+    """Add the address that the mesh gateway announces to other datacenters, unless it is already an entry point."""
+    gateway = builder.workloads["mesh-gateway"]
+    source, static, number = (
+        str(gateway.annotations.get(f"consul.hashicorp.com/gateway-wan-{name}") or "")
+        for name in ("address-source", "address-static", "port")
+    )
+    if source != "Service":
+        builder.describe("mesh-gateway", wan=f"announces {parse_address(static).host if static else source}:{number}")
+    entries = [connection for connection in builder.build().connections if connection[:2] == (REMOTE, "mesh-gateway")]
+    if not any(port.number == parse_port(number) for connection in entries for port in connection.ports):
+        for listener in gateway.select_listeners("gateway"):
+            ports = [_build_port(parse_port(number), "TCP", listener.number)]
+            builder.connect(REMOTE, "mesh-gateway", ports, listener.encryption, listener.purpose, via="WAN address")

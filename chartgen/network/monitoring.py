@@ -1,0 +1,101 @@
+"""Find the connections that carry metrics."""
+
+import json
+import re
+from collections.abc import Iterator
+from contextlib import suppress
+
+from chartgen.kubernetes.accessors import get_map
+from chartgen.network.addresses import parse_address, parse_port
+from chartgen.network.builder import TopologyBuilder, list_known_ports
+from chartgen.network.model import MESH, SERVERS, Port
+from chartgen.network.workloads import Workload, list_maps
+from chartgen.values import tree
+
+_PROMETHEUS, _DATADOG, _COLLECTOR = "prometheus", "datadog", "consul-telemetry-collector"
+
+
+def connect_monitoring(builder: TopologyBuilder) -> None:
+    """Add the scrapes of Prometheus and Datadog, and the metrics that the servers and the collector send or query."""
+    injector = builder.workloads.get("connect-injector")
+    has_proxy_metrics = injector is not None and injector.get_flag("default-enable-metrics") == "true"
+    for key, workload in builder.workloads.items():
+        # a gateway opens its metrics port only if the injector configures its proxy to do so
+        if workload.role.endswith("-gateway") and not has_proxy_metrics:
+            continue
+        for port in _iter_scraped_ports(builder, workload):
+            if (listener := workload.find_listener(port)) is not None:
+                _connect_prometheus(builder, key, listener.number, builder.get_encryption(key, listener))
+    if injector is not None and has_proxy_metrics:
+        _connect_prometheus(builder, MESH, injector.get_flag("default-prometheus-scrape-port"), "none")
+    for key in builder.agents:
+        _connect_agent_metrics(builder, key)
+    if _COLLECTOR in builder.workloads:
+        _connect_exporters(builder, builder.workloads[_COLLECTOR])
+
+
+def _iter_scraped_ports(builder: TopologyBuilder, workload: Workload) -> Iterator[object]:
+    """Yield the name or number of each port that a pod annotation or a PodMonitor tells Prometheus to scrape."""
+    if workload.annotations.get("prometheus.io/scrape") == "true":
+        yield workload.annotations.get("prometheus.io/port")
+    for monitor in builder.select_objects("PodMonitor"):
+        spec = get_map(monitor, "spec")
+        if workload.has_labels(get_map(get_map(spec, "selector"), "matchLabels")):
+            yield from (endpoint.get("port") for endpoint in list_maps(spec, "podMetricsEndpoints"))
+
+
+def _connect_prometheus(builder: TopologyBuilder, key: str, port: object, encryption: str) -> None:
+    builder.add(_PROMETHEUS, "Prometheus")
+    builder.connect(_PROMETHEUS, key, [Port(parse_port(port))], encryption, "Metrics", is_common=True)
+
+
+def _connect_agent_metrics(builder: TopologyBuilder, key: str) -> None:
+    """Add an agent's StatsD sinks, its Datadog checks, and the metrics provider that its UI queries."""
+    configuration, workload = builder.agents[key].configuration, builder.workloads[key]
+    for option in ("dogstatsd_addr", "statsd_address", "statsite_address"):
+        text = str(get_map(configuration, "telemetry").get(option) or "")
+        if text and not text.startswith("unix:") and not (address := parse_address(text)).is_loopback:
+            ports = list_known_ports(address, "TCP" if option == "statsite_address" else "UDP")
+            builder.connect(key, builder.add_remote("statsd", "StatsD server", address), ports, "none", "Metrics")
+    if any(name.startswith("ad.datadoghq.com/") and name.endswith(".checks") for name in workload.annotations):
+        builder.add(_DATADOG, "Datadog Agent", "node")
+        builder.connect_to_listeners(
+            _DATADOG, key, "https" if workload.select_listeners("https") else "http", "Metrics"
+        )
+    url = tree.get_value(configuration, ("ui_config", "metrics_proxy", "base_url"))
+    if url and key == SERVERS:
+        address = parse_address(str(url))
+        if address.is_in_cluster and address.host.startswith(_PROMETHEUS):
+            target = builder.add(_PROMETHEUS, "Prometheus", host=address.host)
+        else:
+            target = builder.add_remote("ui-metrics", "Metrics provider", address)
+        ports = [
+            port._replace(target=_find_target_port(builder, address.host, port)) for port in list_known_ports(address)
+        ]
+        builder.connect(key, target, ports, address.encryption, "Metrics for the UI")
+
+
+def _find_target_port(builder: TopologyBuilder, host: str, port: Port) -> int | None:
+    """Return the container port behind a port of one of the release's Services, or None if there is no such Service."""
+    for service in builder.select_objects("Service"):
+        if get_map(service, "metadata").get("name") == host.partition(".")[0]:
+            for service_port in list_maps(service, "spec", "ports"):
+                if service_port.get("port") == port.number:
+                    return parse_port(service_port.get("targetPort"))
+    return None
+
+
+def _connect_exporters(builder: TopologyBuilder, collector: Workload) -> None:
+    """Connect the telemetry collector to the Datadog Agent on its node and to its custom exporter."""
+    settings = "\n".join((collector.script, *collector.environment.values()))
+    for number in re.findall(r"http://\$\(?HOST_IP\)?:([0-9]+)", settings):
+        builder.connect(_COLLECTOR, builder.add(_DATADOG, "Datadog Agent", "node"), [Port(int(number))], "none", "OTLP")
+    for config_map in builder.select_objects("ConfigMap"):
+        if get_map(config_map, "metadata").get("name") != collector.name:
+            continue
+        with suppress(ValueError):
+            for path, url in tree.walk_tree(json.loads(str(get_map(config_map, "data").get("config.json")))):
+                if path and path[-1] in ("endpoint", "http_collector_endpoint") and isinstance(url, str):
+                    address = parse_address(url)
+                    target = builder.add_remote("exporter", "Metrics backend", address)
+                    builder.connect(_COLLECTOR, target, list_known_ports(address), address.encryption, "OTLP")

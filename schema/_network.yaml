@@ -1,0 +1,96 @@
+# What the rendered objects do not say about the network: what each port is for, and who may connect to it. The diagram,
+# the connections table, the NetworkPolicies and the check `network-policy-closes-port` all read this file.
+#
+# Each key under `workloads` is the `component` label of the pods.
+#
+#   title      the name in diagrams and reports
+#   container  the container that declares the ports; by default, any container
+#   uses_api   why the pods call the Kubernetes API, if they do
+#   ports      by container port name or glob, in the order of the NetworkPolicy:
+#     purpose     what the port is for
+#     encryption  TLS, mTLS, none or unknown; `agent` follows the agent's TLS, and `gossip` follows its gossip key
+#     from        who may connect: `any` (the default), `members` of the Consul cluster, or `pods` in any namespace
+#     number      only for a port that the program opens even if its container does not declare it
+#     blocked     what happens if a NetworkPolicy blocks the port; only for ports that Consul requires
+
+workloads:
+  server:
+    title: Consul servers
+    container: consul
+    uses_api: Node locality and ACL logins
+    ports:
+      http: {purpose: HTTP API, encryption: none, blocked: &api other components will not reach the servers}
+      https: {purpose: HTTP API, encryption: TLS, blocked: *api}
+      grpc: {purpose: gRPC, encryption: agent, blocked: proxies will get no configuration}
+      dns-*: &dns {purpose: DNS, encryption: none}
+      server:
+        purpose: RPC
+        encryption: agent
+        from: members
+        blocked: &members servers and client agents will not reach each other
+      serflan-*: {purpose: LAN gossip, encryption: gossip, from: members, blocked: *members}
+      serfwan-*: {purpose: WAN gossip, encryption: gossip, from: members}
+  client:
+    title: Client agents
+    container: consul
+    ports:
+      http: {purpose: HTTP API, encryption: none}
+      https: {purpose: HTTP API, encryption: TLS}
+      grpc: {purpose: gRPC, encryption: agent}
+      dns-*: *dns
+      serflan-*: {purpose: LAN gossip, encryption: gossip, from: members}
+  connect-injector:
+    title: Injector
+    container: sidecar-injector
+    uses_api: Watches pods and custom resources
+    ports:
+      webhook-server:
+        purpose: Admission webhooks
+        encryption: TLS
+        blocked: Kubernetes will not be able to create injected pods
+      prometheus: {purpose: Metrics, encryption: none, from: pods, number: 9444}
+  mesh-gateway:
+    title: Mesh gateway
+    ports:
+      gateway: &gateway {purpose: Service traffic, encryption: mTLS, blocked: no traffic will reach the gateway}
+      prometheus: &envoy-metrics {purpose: Metrics, encryption: none, from: pods, number: 20200}
+  ingress-gateway:
+    title: Ingress gateway
+    ports:
+      gateway-[0-9]*: {purpose: Gateway listeners, encryption: unknown}
+      prometheus: *envoy-metrics
+  terminating-gateway:
+    title: Terminating gateway
+    ports:
+      gateway: *gateway
+      prometheus: *envoy-metrics
+  dns-proxy:
+    title: DNS proxy
+    ports:
+      dns-*: *dns
+  sync-catalog:
+    title: Catalog sync
+    uses_api: Watches and writes Services
+    ports:
+      prometheus: {purpose: Metrics, encryption: none, from: pods}
+  consul-telemetry-collector:
+    title: Telemetry collector
+    ports:
+      metricsserver: {purpose: Proxy metrics, encryption: none}
+      proxy: {purpose: Proxy metrics, encryption: mTLS, number: 20000}
+      metrics: {purpose: Metrics, encryption: none, from: pods}
+      prometheus: *envoy-metrics
+  webhook-cert-manager:
+    title: Webhook certificates
+    uses_api: Rotates the webhook certificate
+  cni:
+    title: CNI plugin
+    uses_api: Reads pod annotations
+  prometheus:
+    title: Prometheus
+    uses_api: Discovers scrape targets
+
+# the port at which an injected sidecar accepts connections
+sidecar_port: 20000
+# Consul's default ports, for agents that are not part of the release
+default_ports: {rpc: 8300, lan_gossip: 8301, wan_gossip: 8302}

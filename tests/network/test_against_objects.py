@@ -1,0 +1,110 @@
+"""The topology agrees with what the objects expose and dial, for all examples and for random values."""
+
+from typing import Any
+
+import pytest
+
+from chartgen.network.topology import derive_topology
+from tests.network.oracle import SIDECAR_PORT, list_pods
+from tests.support.networks import get_objects, iter_cases
+
+pytestmark = pytest.mark.parametrize("case", [*iter_cases()])
+SERVICE_BOXES = ("ui", "dns")
+
+
+def list_entry_points(objects: list[Any]) -> set[tuple[str, str, int | None, str, int]]:
+    """Return the target, kind, outer port, protocol and inner port of each Service port and host port."""
+    entries = set()
+    for pods in list_pods(objects):
+        for service, port, inner in pods.iter_service_ports():
+            kind, label = service["spec"].get("type"), service["metadata"]["labels"].get("component")
+            # a rule reports a Service whose target port was moved
+            if (
+                kind in ("LoadBalancer", "NodePort")
+                and (inner, port.get("protocol") or "TCP") in pods.list_open_ports()
+            ):
+                outer = port.get("nodePort") if kind == "NodePort" else port["port"]
+                target, inner = (label, port["port"]) if label in SERVICE_BOXES else (pods.key, inner)
+                entries.add((target, kind, outer, port.get("protocol") or "TCP", inner))
+        for port in pods.ports:
+            inner, protocol = port["containerPort"], port.get("protocol") or "TCP"
+            if pods.spec.get("hostNetwork") and port.get("name") != "prometheus":
+                entries.add((pods.key, "host network", inner, protocol, inner))
+            elif port.get("hostPort"):
+                entries.add((pods.key, "host port", port["hostPort"], protocol, inner))
+    return entries
+
+
+def test_every_arrow_ends_at_an_open_port(case: Any) -> None:
+    objects = get_objects(case)
+    workloads = {pods.key: pods for pods in list_pods(objects)}
+    for connection in derive_topology(objects).connections:
+        pods = workloads.get(connection.target)
+        if connection.target == "mesh" and connection.source != "prometheus":
+            assert [port.number for port in connection.ports] == [SIDECAR_PORT]
+        if pods is None:
+            continue
+        assert connection.ports, connection
+        forwarded = {(port["port"], inner) for _, port, inner in pods.iter_service_ports()}
+        for port in connection.ports:
+            inner = port.target or port.number
+            assert (inner, port.protocol) in pods.list_open_ports(), connection
+            assert connection.via or not port.target or (port.number, inner) in forwarded, connection
+            if pods.key in ("server", "client") and not connection.via:
+                options = {number: name for name, number in pods.read_agent_ports().items()}
+                is_tls = options[inner] in ("https", "grpc_tls") or (
+                    options[inner] == "server" and "https" in options.values()
+                )
+                assert (connection.encryption == "TLS") == is_tls, connection
+
+
+def test_arrows_into_the_cluster_are_exactly_the_exposed_ports(case: Any) -> None:
+    objects = get_objects(case)
+    connections = derive_topology(objects).connections
+    drawn = {
+        (connection.target, connection.via, port.number, port.protocol, port.target or port.number)
+        for connection in connections
+        if connection.via not in ("", "Ingress", "WAN address")
+        for port in connection.ports
+    }
+    assert drawn == list_entry_points(objects)
+    has_ingress = any(data["kind"] == "Ingress" and data["spec"].get("rules") for data in objects)
+    assert any(connection.via == "Ingress" for connection in connections) == has_ingress
+
+
+def test_every_dialed_address_has_an_arrow(case: Any) -> None:
+    objects = get_objects(case)
+    connections = derive_topology(objects).connections
+    for pods in list_pods(objects):
+        outgoing = [connection for connection in connections if connection.source == pods.key]
+        # a single server joins only itself
+        own = {pods.read_agent_ports()["serf_lan"]} if pods.key == "server" else set()
+        assert set(pods.iter_dialed_ports()) - own <= {port.number for each in outgoing for port in each.ports}, (
+            pods.name
+        )
+        if pods.annotations.get("vault.hashicorp.com/agent-inject") == "true":
+            assert "vault" in {connection.target for connection in outgoing}, pods.name
+
+
+def test_network_policies_allow_every_connection(case: Any) -> None:
+    objects = get_objects(case)
+    topology, workloads = derive_topology(objects), {pods.key: pods for pods in list_pods(objects)}
+    policies = [data["spec"] for data in objects if data["kind"] == "NetworkPolicy"]
+    for connection in topology.connections:
+        labels = workloads[connection.target].labels if connection.target in workloads else {}
+        rules = [
+            rule
+            for policy in policies
+            if policy["podSelector"]["matchLabels"].items() <= labels.items()
+            for rule in policy["ingress"]
+        ]
+        is_outside = topology.components[connection.source].location == "outside"
+        # extra containers, and agents outside a release that has its own servers, need an additional policy
+        is_foreign = connection.source in ("external-servers", "wan-servers") and "server" in workloads
+        for port in connection.ports if rules and connection.purpose != "Container port" and not is_foreign else ():
+            wanted = {"port": port.target or port.number, "protocol": port.protocol}
+            [peers] = [rule.get("from") for rule in rules if wanted in rule["ports"]]
+            if peers and "podSelector" in peers[0]:
+                assert connection.source in peers[0]["podSelector"]["matchExpressions"][0]["values"], connection
+            else:
+                assert not (peers and is_outside), connection
