@@ -368,6 +368,12 @@ crd-in-use:
   about: cluster
   text: >-
     The upgrade removes a CRD that still has objects. Kubernetes deletes all of them, in all namespaces.
+resource-not-synced:
+  weight: unwise
+  about: cluster
+  text: >-
+    A Consul resource in the cluster has the condition `Synced` false or unknown, so Consul does not have its current
+    content. The fault exists before the upgrade.
 crd-stored-version:
   weight: harmful
   about: cluster

@@ -10,10 +10,10 @@ from chartgen.cli.manifest_results import ManifestResults
 from chartgen.compiler import deployments, installations, mesh_findings
 from chartgen.compiler.options import Options
 from chartgen.discovery import parent_values
-from chartgen.findings import Finding, apply_strictness
+from chartgen.findings import apply_strictness
 from chartgen.mesh import files as manifest_files
 from chartgen.mesh.context import Installation
-from chartgen.mesh.loader import ManifestSet, load_manifests
+from chartgen.mesh.loader import load_manifests
 from chartgen.project import BuildFile
 from chartgen.project import manifests as project_manifests
 from chartgen.project.entries import expand_charts
@@ -33,8 +33,7 @@ def check_subject_manifests(
     against = _choose_installations(subjects, paths, inputs, options, build_file)
     if subjects.manifests:
         manifests = manifest_files.load_paths(subjects.manifests)
-        findings = apply_strictness(results.add(manifests, against, options.selection), strict=options.strict)
-        results.findings += findings or _report_only_templates(manifests)
+        results.findings += apply_strictness(results.add(manifests, against, options.selection), strict=options.strict)
     for repository, names in subjects.discovered_manifests:
         unchecked = [
             name for name in names if not results.object_counts or Path(name).resolve() not in results.object_counts
@@ -75,9 +74,3 @@ def _choose_installations(
         return [*load_values(inputs)]
     builds = [*map(apply_command_line_options, expand_charts(build_file).builds)]
     return [installations.intersect_installations(project_manifests.load_installations(build_file, builds))]
-
-
-def _report_only_templates(manifests: ManifestSet) -> Iterator[Finding]:
-    if manifests.files and all(file.is_template for file in manifests.files):
-        hint = "render them first:\n  helm template CHART | chartgen check -f values.yaml -"
-        yield Finding("nothing-checked", "the manifests are unrendered templates", hint=hint)

@@ -69,7 +69,7 @@ class ManifestResults:
             output.info(f"skipped {_count(len(self.skipped_checks), 'manifest check')} that would need {reason}")
             output.detail("\n".join(f"  {code}" for code in sorted(self.skipped_checks)))
         if self.advisories:
-            output.info("findings in discovered manifests do not fail; to enforce them, pass the manifests' directory")
+            output.info("warnings about discovered manifests never fail the command; to enforce them, pass the files")
 
     def serialize(self) -> dict[str, Any]:
         """Return the counts for the JSON report."""

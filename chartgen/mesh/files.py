@@ -2,12 +2,13 @@
 
 import glob
 import os.path
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from pathlib import Path
 
 from chartgen.discovery.declarations import is_manifest_file_name
 from chartgen.discovery.walk import walk_files
-from chartgen.findings import Finding, Span
+from chartgen.findings import Finding, Hint, Span
+from chartgen.findings.hints import suggest_command
 from chartgen.mesh.loader import ManifestSet, load_manifests
 from chartgen.mesh.reader import ManifestFile
 from chartgen.values import files
@@ -25,7 +26,10 @@ def load_paths(paths: Sequence[str]) -> ManifestSet:
 
     manifests = load_manifests((name for names in names_by_path.values() for name in names), read_text)
     missing = (_report_missing_path(path) for path, names in names_by_path.items() if not names)
-    return manifests._replace(files=(*manifests.files, *missing))
+    manifests = manifests._replace(files=(*manifests.files, *missing))
+    if manifests.groups or any(file.findings for file in manifests.files):
+        return manifests
+    return manifests._replace(files=(*manifests.files, _report_no_objects(paths, manifests)))
 
 
 def list_manifest_files(path: str) -> list[str]:
@@ -46,11 +50,30 @@ def _iter_files(path: Path) -> Iterator[Path]:
         yield path
         return
     # git may ignore the whole directory, as it does rendered output
-    found: Iterable[Path] = [*walk_files(path)] or sorted(filter(Path.is_file, path.rglob("*")))
+    found = [*walk_files(path)] or _list_all_files(path)
+    # the walk omits the templates of charts, which must be reported as skipped
+    found += [
+        file for chart in found if chart.name == "Chart.yaml" for file in _list_all_files(chart.parent / "templates")
+    ]
     yield from (file for file in found if is_manifest_file_name(file.name))
+
+
+def _list_all_files(directory: Path) -> list[Path]:
+    return sorted(filter(Path.is_file, directory.rglob("*")))
 
 
 def _report_missing_path(path: str) -> ManifestFile:
     hint = "specify a manifest file, or a directory that contains YAML or JSON files"
     error = Finding("file-not-found", f"no manifests found at {path}", spans=(Span(path, 0, 0),), hint=hint)
     return ManifestFile(path, findings=(error,))
+
+
+def _report_no_objects(paths: Sequence[str], manifests: ManifestSet) -> ManifestFile:
+    names = ", ".join(map(files.get_display_name, paths))
+    if any(file.is_template for file in manifests.files):
+        message = f"the manifests in {names} are unrendered templates"
+        hint = suggest_command("helm template CHART | chartgen check -f values.yaml -", "render them first: ")
+    else:
+        message = f"no complete Kubernetes objects found in {names}"
+        hint = Hint("for a kustomize patch, pass the directory of its kustomization")
+    return ManifestFile(names, findings=(Finding("nothing-checked", message, hint=hint),))

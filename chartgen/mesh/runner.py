@@ -132,6 +132,9 @@ def _can_be_unrelated(object_: MeshObject, other: MeshObject) -> bool:
         return True
     if other.kind != object_.kind or other.document is None or object_.document is None:
         return False
+    if object_.kind == "ExportedServices" and other.name != object_.name:
+        # each is named after its admin partition, and each partition has its own cluster
+        return other.document.name != object_.document.name
     # equal resources in two directories are often meant for two clusters
     is_equivalent = other.name == object_.name or other.get("spec", "destination") is not None
     return is_equivalent and posixpath.dirname(other.document.name) != posixpath.dirname(object_.document.name)

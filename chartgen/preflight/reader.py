@@ -29,7 +29,8 @@ Results: TypeAlias = dict[Query, tuple[KubernetesObject, ...] | Unreadable]
 
 _PARALLEL_CALLS = 4
 # `kubectl get` holds a whole list in memory, so these kinds are read in pages, and each page is trimmed
-_PAGED_KINDS, _PAGE_SIZE = ("Pod", "Node"), 500
+_PAGED_KINDS = ("Pod", "Node", "Deployment", "CronJob", "ServiceAccount")
+_PAGE_SIZE = 500
 # requested in their own calls: Secrets are often forbidden, and CRDs are slow
 _SEPARATE_KINDS = ("Secret", "CustomResourceDefinition")
 
@@ -119,11 +120,13 @@ class ClusterReader:
         return {"apiVersion": api_version, "kind": query.kind.partition(".")[0], "metadata": metadata}
 
     def _fetch_pages(self, query: Query) -> Iterator[KubernetesObject]:
-        """Yield the objects of a kind in the core API group, holding one page in memory at a time."""
+        """Yield the objects of a kind, holding one page in memory at a time."""
+        resource = self.resources[query.kind]
+        prefix = f"/apis/{resource.api_version}" if resource.group else "/api/v1"
         scope = f"namespaces/{query.namespace}/" if query.namespace else ""
         parameters: dict[str, Any] = {"limit": _PAGE_SIZE}
         while True:
-            path = f"/api/v1/{scope}{self.resources[query.kind].plural}?{urlencode(parameters)}"
+            path = f"{prefix}/{scope}{resource.plural}?{urlencode(parameters)}"
             page = self.kubectl.read_json("get", f"--raw={path}")
             parameters["continue"] = page.get("metadata", {}).get("continue")
             yield from page.pop("items", None) or ()

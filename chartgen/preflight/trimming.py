@@ -15,6 +15,24 @@ _METADATA = _keep("name", "namespace", "labels", "deletionTimestamp", ownerRefer
 _CONTAINER = _keep("name", "image", "ports", "resources", "restartPolicy")
 _MESH_ANNOTATIONS = _keep("consul.hashicorp.com/connect-inject", "consul.hashicorp.com/transparent-proxy")
 _CONDITION = _keep("type", "status")
+_PROBE = _keep("httpGet", "tcpSocket", "grpc")
+_TEMPLATE_CONTAINER = {
+    **_CONTAINER,
+    **_keep("command", "args", "securityContext", volumeMounts=_keep("mountPath")),
+    **dict.fromkeys(("livenessProbe", "readinessProbe", "startupProbe"), _PROBE),
+}
+# what the injector reads
+_POD_TEMPLATE = _keep(
+    metadata=_keep("labels", "annotations"),
+    spec=_keep(
+        *("serviceAccountName", "automountServiceAccountToken", "securityContext", "dnsConfig", "hostNetwork"),
+        containers=_TEMPLATE_CONTAINER,
+        initContainers=_TEMPLATE_CONTAINER,
+        volumes=_keep("name"),
+    ),
+)
+# a copy of the whole object
+_LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 # the kinds that are not listed here are kept whole
 _KEPT_FIELDS: Mapping[str, Mapping[str, Any]] = {
     "Pod": _keep(
@@ -27,6 +45,9 @@ _KEPT_FIELDS: Mapping[str, Mapping[str, Any]] = {
             initContainers=_CONTAINER,
         ),
         status=_keep("phase", conditions=_CONDITION),
+    ),
+    "Deployment": _keep(
+        metadata={**_METADATA, "annotations": None}, spec=_keep("replicas", "strategy", template=_POD_TEMPLATE)
     ),
     "Node": _keep(
         "metadata", "spec", status=_keep("allocatable", "capacity", "nodeInfo", "addresses", conditions=_CONDITION)
@@ -41,6 +62,8 @@ def trim_object(data: KubernetesObject, kind: str) -> KubernetesObject:
     """Return an object without its managed fields, and without the fields of large kinds that no check reads."""
     trimmed = dict(_select_fields(data, _KEPT_FIELDS.get(kind)))
     trimmed["metadata"] = {key: value for key, value in trimmed["metadata"].items() if key != "managedFields"}
+    if _LAST_APPLIED in (annotations := trimmed["metadata"].get("annotations") or {}):
+        trimmed["metadata"]["annotations"] = {key: value for key, value in annotations.items() if key != _LAST_APPLIED}
     return {"kind": kind.partition(".")[0], **trimmed}
 
 

@@ -114,11 +114,11 @@ def permissive_mtls_not_allowed(resource: MeshObject, context: MeshContext) -> I
     if resource.get("spec", "mutualTLSMode") != "permissive":
         return
     path = ("spec", "allowEnablingPermissiveMutualTLS")
-    meshes = context.objects.list_kind("Mesh", CONSUL_GROUP)[:1]
+    meshes = context.objects.list_kind("Mesh", CONSUL_GROUP)
     if not any(mesh.get(*path) for mesh in meshes):
         message = "Consul will reject a change to permissive mode, because no Mesh resource allows it"
         hint = "set spec.allowEnablingPermissiveMutualTLS to true in the Mesh resource"
-        yield Problem(message, ("spec", "mutualTLSMode"), hint, related=tuple((mesh, path) for mesh in meshes))
+        yield Problem(message, ("spec", "mutualTLSMode"), hint, related=tuple((mesh, path) for mesh in meshes[:1]))
 
 
 @check("warning", match_kinds("SamenessGroup"))

@@ -30,6 +30,7 @@ TOPICS = {
     "webhook_network": "Network",
     # what the upgrade will do
     "upgrade": "Upgrade",
+    "mesh": "Upgrade",
 }
 
 
