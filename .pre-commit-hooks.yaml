@@ -12,6 +12,14 @@
       | (consul|release|application|appset)[^/]*\.ya?ml$
   # each process would search the whole repository
   require_serial: true
+- id: chartgen-check-manifests
+  name: chartgen check manifests
+  description: Validate the workloads and Consul resources that chartgen.yaml lists, or those in `args`.
+  entry: chartgen check
+  language: python
+  types_or: [yaml, json]
+  # a change to one object can break another, so all manifests are checked together
+  pass_filenames: false
 - id: chartgen-fix
   name: chartgen fix
   description: Fix mistakes in Consul Helm values that have an unambiguous fix.

@@ -31,6 +31,7 @@ MIN_FLEET_SPEEDUP = 4
 FLEET_SIZE = 200
 DIFF_FLEET_SIZE, DIFF_BUDGET_MB = 400, 200
 REPOSITORY_FILES, REPOSITORY_BUDGET_SECONDS = 10_000, 5
+MANIFESTS, MANIFESTS_BUDGET_SECONDS, MANIFESTS_BUDGET_MB = 5_000, 10, 300
 
 
 class SampleSizes(NamedTuple):
@@ -182,6 +183,22 @@ def measure_large_repository() -> bool:
     return report(measurement, f"{REPOSITORY_BUDGET_SECONDS} s", seconds <= REPOSITORY_BUDGET_SECONDS)
 
 
+def measure_manifests() -> bool:
+    """Measure the CPU time and memory of checking many manifests, and a quarter as many to show the growth."""
+    verdicts = []
+    for count in (MANIFESTS // 4, MANIFESTS):
+        with create_scratch_directory() as directory:
+            large_repository.write_mesh_manifests(directory / "apps", count)
+            usage = run_chartgen(directory, "check", str(SECURE), "apps")
+        seconds, megabytes = get_cpu_seconds(usage), get_peak_megabytes(usage)
+        measurement = f"{count:,} manifests: {seconds:.1f} s of CPU time, {megabytes:.0f} MB"
+        is_within_budget = seconds <= MANIFESTS_BUDGET_SECONDS and megabytes <= MANIFESTS_BUDGET_MB
+        verdicts.append(
+            report(measurement, f"{MANIFESTS_BUDGET_SECONDS} s, {MANIFESTS_BUDGET_MB} MB", is_within_budget)
+        )
+    return all(verdicts)
+
+
 @click.command()
 @click.option("--quick", is_flag=True, help="Measure only `check`, `build` and the fleet, with fewer runs.")
 @click.option("--chart", "version", default="", help="The official chart version. Defaults to the newest downloaded.")
@@ -198,7 +215,7 @@ def main(*, quick: bool, version: str) -> None:
     verdicts = [measure_single_chart(chart, sizes), measure_fleet(chart, sizes)]
     if not quick:
         measure_scaling()
-        verdicts += [measure_fleet_diff(), measure_large_repository()]
+        verdicts += [measure_fleet_diff(), measure_large_repository(), measure_manifests()]
     sys.exit(0 if all(verdicts) else 1)
 
 

@@ -57,7 +57,13 @@ class _Loader:
         kustomization_files = {name for name in names if posixpath.basename(name) in declarations.KUSTOMIZATION_NAMES}
         directories = sorted(posixpath.dirname(name) or "." for name in kustomization_files)
         inputs = {directory: self._builder.collect_inputs(directory) for directory in directories}
-        included = {name for directory, of_directory in inputs.items() for name in of_directory if name != directory}
+        # kustomizations that include each other are all built
+        included = {
+            name
+            for directory, of_directory in inputs.items()
+            for name in of_directory
+            if directory not in inputs.get(name, ())
+        }
         groups = [
             self._builder.build(directory)
             for directory, of_directory in inputs.items()

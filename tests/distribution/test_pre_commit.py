@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from tests.support.git import commit_all
+from tests.support.mesh import make_resource
 from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.slow
@@ -46,6 +47,8 @@ def project(tmp_path: Path) -> Path:
     for name, text in chart.items():
         (tmp_path / "charts/consul" / name).parent.mkdir(exist_ok=True)
         (tmp_path / "charts/consul" / name).write_text(text)
+    (tmp_path / "chartgen.yaml").write_text("manifests: [defaults.yaml]\n")
+    (tmp_path / "defaults.yaml").write_text(make_resource("ServiceDefaults", "web", "{protocl: http}"))
     return commit_all(tmp_path)
 
 
@@ -63,7 +66,7 @@ def test_hooks_run_in_pre_commit(hooks: Path, project: Path, tmp_path_factory: p
             cwd=project, env=environment, capture_output=True, text=True,
         )  # fmt: skip
         assert "- hook id: " in done.stdout, done.stdout + done.stderr
-        parts = re.split(r"^chartgen (check|fix|tidy)\.{3,}", done.stdout, flags=re.M)
+        parts = re.split(r"^chartgen (check manifests|check|fix|tidy)\.{3,}", done.stdout, flags=re.M)
         return done.returncode, dict(zip(parts[1::2], parts[2::2], strict=True))
 
     code, told = tried()
@@ -77,7 +80,11 @@ def test_hooks_run_in_pre_commit(hooks: Path, project: Path, tmp_path_factory: p
     assert "files were modified by this hook" in told["fix"]
     assert "files were modified by this hook" in told["tidy"]
     assert [(project / path).read_text() for path in OURS] == ["server:\n  replicas: 3\n"] * 3
+    assert "--> defaults.yaml:6:8" in told["check manifests"]
 
+    (project / "defaults.yaml").write_text(make_resource("ServiceDefaults", "web", "{protocol: http}"))
     code, told = tried()
     assert code == 0
-    assert {name: said.split()[0] for name, said in told.items()} == dict.fromkeys(("check", "fix", "tidy"), "Passed")
+    assert {name: said.split()[0] for name, said in told.items()} == dict.fromkeys(
+        ("check", "check manifests", "fix", "tidy"), "Passed"
+    )

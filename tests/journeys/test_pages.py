@@ -74,6 +74,7 @@ SETUP = {
     "docs/guides/images.md": INSTALLED,
     "docs/guides/install-time-values.md": VALUES,
     "docs/guides/kustomize.md": VALUES,
+    "docs/guides/mesh-manifests.md": EXAMPLES,
     "docs/guides/monitoring.md": INSTALLED,
     "docs/guides/multiple-charts.md, Select charts": f"{FLEET}chartgen build -q",
     "docs/guides/patches.md": f"{VALUES}{EXAMPLES}",

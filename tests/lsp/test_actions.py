@@ -8,21 +8,7 @@ from lsprotocol import types as lsp
 
 from chartgen.rewrite import fix
 from tests.lsp.client import CURSOR, Client, get_end_position
-from tests.support.lsp import summarize_diagnostics
-
-
-def apply_edits(text: str, change: lsp.WorkspaceEdit | None, uri: str) -> str:
-    assert change is not None and change.changes is not None and [*change.changes] == [uri]
-    lines = text.splitlines(True)
-    starts = [sum(map(len, lines[:number])) for number in range(len(lines) + 1)]
-    pieces = sorted(
-        ((starts[one.range.start.line] + one.range.start.character, starts[one.range.end.line] + one.range.end.character,
-          one.new_text) for one in change.changes[uri]),
-        reverse=True,
-    )  # fmt: skip
-    for start, stop, new in pieces:
-        text = text[:start] + new + text[stop:]
-    return text
+from tests.support.lsp import apply_edits, summarize_diagnostics
 
 
 def list_actions(client: Client, text: str, only: list[str] | None = None) -> list[lsp.CodeAction]:

@@ -1,6 +1,8 @@
-"""A large repository with one deployment of Consul, for the benchmark."""
+"""Large repositories for the benchmark: one with a deployment of Consul, and one with many mesh applications."""
 
 from pathlib import Path
+
+from tests.support.paths import ROOT
 
 _MANIFEST = (
     "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: {name}\nspec:\n  template:\n    spec:\n"
@@ -40,3 +42,14 @@ def write_large_repository(root: Path, file_count: int) -> None:
     (root / "consul").mkdir()
     (root / "consul/main.tf").write_text(_RELEASE, encoding="utf-8")
     (root / "consul/values.yaml").write_text("global:\n  datacenter: dc1\n", encoding="utf-8")
+    write_mesh_manifests(root / "mesh", file_count // 100)
+
+
+def write_mesh_manifests(root: Path, object_count: int) -> None:
+    """Write about `object_count` valid objects, as renamed copies of the example application."""
+    texts = {file.name: file.read_text(encoding="utf-8") for file in (ROOT / "examples/workloads").glob("*.yaml")}
+    for number in range(-(-object_count // sum(text.count("\nkind: ") for text in texts.values()))):
+        directory = root / f"app-{number}"
+        directory.mkdir(parents=True)
+        for name, text in texts.items():
+            (directory / name).write_text(text.replace("redis", f"redis{number}"), encoding="utf-8")

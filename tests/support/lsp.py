@@ -26,3 +26,17 @@ def summarize_diagnostics(diagnostics: list[lsp.Diagnostic]) -> list[tuple[str, 
 
 STROKES = ["\n", " ", "  ", ":", ": ", "-", "- ", '"', "'", "{", "}", "[", "]", "|", "|\n", "#", "&a ", "*a", "!", "%", "@", "`", ",", "\t",
            "x", "é", "😀", "?", "? ", "---", "...", "\n- ", "\n\n", "key", "<<: "]  # fmt: skip
+
+
+def apply_edits(text: str, change: lsp.WorkspaceEdit | None, uri: str) -> str:
+    assert change is not None and change.changes is not None and [*change.changes] == [uri]
+    lines = text.splitlines(True)
+    starts = [sum(map(len, lines[:number])) for number in range(len(lines) + 1)]
+    pieces = sorted(
+        ((starts[one.range.start.line] + one.range.start.character, starts[one.range.end.line] + one.range.end.character,
+          one.new_text) for one in change.changes[uri]),
+        reverse=True,
+    )  # fmt: skip
+    for start, stop, new in pieces:
+        text = text[:start] + new + text[stop:]
+    return text

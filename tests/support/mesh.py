@@ -30,3 +30,26 @@ def check_manifests(
 def list_codes(text: str, values: Mapping[str, Any] | None = DEFAULT_VALUES, consul: str | None = "2.0") -> list[str]:
     """Return each finding as its severity and code, such as `error annotation-unknown`."""
     return [f"{finding.severity} {finding.code}" for finding in check_manifests(text, values, consul)]
+
+
+def make_resource(kind: str, name: str, spec: str = "{}") -> str:
+    """Return the manifest of a Consul resource. `spec` is YAML in flow style, on line 6."""
+    return f"---\napiVersion: consul.hashicorp.com/v1alpha1\nkind: {kind}\nmetadata:\n  name: {name}\nspec: {spec}\n"
+
+
+def make_service(name: str) -> str:
+    """Return the manifest of a Service that selects the pods of `make_deployment`."""
+    return f"---\napiVersion: v1\nkind: Service\nmetadata:\n  name: {name}\nspec:\n  selector:\n    app: {name}\n"
+
+
+def make_deployment(name: str, account: str = "", **annotations: str) -> str:
+    """Return the manifest of an injected Deployment. Its further annotations start on line 15."""
+    lines = "".join(
+        f'        consul.hashicorp.com/{key.replace("_", "-")}: "{value}"\n' for key, value in annotations.items()
+    )
+    return (
+        f"---\napiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: {name}\nspec:\n"
+        f"  selector:\n    matchLabels: {{app: {name}}}\n  template:\n    metadata:\n      labels:\n        app: {name}\n"
+        f'      annotations:\n        consul.hashicorp.com/connect-inject: "true"\n{lines}'
+        f"    spec:\n      serviceAccountName: {account or name}\n      containers:\n        - name: app\n          image: app\n"
+    )

@@ -22,6 +22,11 @@ def _may_have_chart_crd(resource: MeshObject) -> bool:
     return resource.group in (CONSUL_GROUP, GATEWAY_GROUP)
 
 
+def _allow_for_newer_crd(problem: Problem, resource: MeshObject) -> Problem:
+    """Make a problem with a Gateway API object uncertain, because other controllers install newer versions of its CRD."""
+    return problem._replace(is_uncertain=True) if resource.group == GATEWAY_GROUP else problem
+
+
 @check("error", _may_have_chart_crd)
 def resource_kind_unknown(resource: MeshObject, context: MeshContext) -> Iterator[Problem]:
     """The chart has no CRD for this kind and API version, so the API server will reject the resource."""
@@ -30,7 +35,8 @@ def resource_kind_unknown(resource: MeshObject, context: MeshContext) -> Iterato
             served = [f"{resource.group}/{version}" for version in definition.schemas]
             message = f"the CRD does not serve the API version {get_api_version(resource)}"
             fix = Fix("replace", ("apiVersion",), served[0]) if len(served) == 1 else None
-            yield Problem(message, ("apiVersion",), f"use {join_words(served)}", fix, at_value=True)
+            problem = Problem(message, ("apiVersion",), f"use {join_words(served)}", fix, at_value=True)
+            yield _allow_for_newer_crd(problem, resource)
     elif resource.group == CONSUL_GROUP:
         message = f"Consul {consul_versions.get_current_version().name} has no kind {resource.kind}"
         kinds = [kind for group, kind in definitions.index_definitions() if group == CONSUL_GROUP]
@@ -69,7 +75,8 @@ def resource_crd_disabled(resource: MeshObject, context: MeshContext) -> Iterato
 @check("error", _may_have_chart_crd)
 def resource_field_unknown(resource: MeshObject, context: MeshContext) -> Iterator[Problem]:
     """The CRD has no such field. kubectl will reject the resource; other clients apply it without the field."""
-    yield from validate_resource(resource, context).unknown_fields
+    for problem in validate_resource(resource, context).unknown_fields:
+        yield _allow_for_newer_crd(problem, resource)
 
 
 @check("error", _may_have_chart_crd)

@@ -1,0 +1,173 @@
+"""`check` with manifests: inputs, values, severities and reports."""
+
+import json
+import subprocess
+import sys
+from pathlib import Path
+from typing import Any
+
+import jsonschema
+import pytest
+import yaml
+
+from chartgen.report.formats import FORMATS
+from tests.support.commands import run_chartgen
+from tests.support.mesh import make_deployment, make_resource, make_service
+from tests.support.paths import ROOT
+from tests.support.repository import write_files
+
+ACLS = "global:\n  tls: {enabled: true}\n  acls: {manageSystemACLs: true}\n"
+TYPO = make_resource("ServiceDefaults", "web", "{protocl: http}")
+# valid without ACLs
+OTHER_ACCOUNT = make_deployment("web", account="other") + make_service("web")
+HELM_TEMPLATE = make_resource("ServiceDefaults", "{{ .Release.Name }}", "{protocl: http}")
+
+
+@pytest.fixture(autouse=True)
+def project(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    write_files({"values.yaml": ACLS})
+
+
+def check(*arguments: str, stdin: str | bytes = "") -> tuple[int, list[str]]:
+    """Return the exit code, and the severity, code and location of each finding."""
+    result = run_chartgen("check", "--format", "json", *arguments, stdin=stdin)
+    report = json.loads(result.stdout)
+    jsonschema.validate(report, json.loads((ROOT / "schema/report.schema.json").read_text()))
+    return result.returncode, [_summarize(finding) for finding in report["diagnostics"]]
+
+
+def _summarize(finding: Any) -> str:
+    locations = [f"{span['source']}:{span['line']}" for span in finding["spans"][:1]]
+    return " ".join((finding["severity"], finding["code"], *locations))
+
+
+@pytest.mark.parametrize("values", ["connect-inject.yaml", "secure.yaml"])
+def test_example_application_passes(values: str) -> None:
+    assert check(str(ROOT / "examples" / values), str(ROOT / "examples/workloads")) == (0, [])
+
+
+@pytest.mark.parametrize(
+    "arguments", ["values.yaml apps/", "apps/a.yaml apps/b.yaml values.yaml", "-f values.yaml apps"]
+)
+def test_manifests_are_checked_together_against_the_values(arguments: str) -> None:
+    write_files({"apps/a.yaml": make_deployment("web", account="other"), "apps/b.yaml": make_service("web")})
+    assert check(*arguments.split()) == (1, ["error pod-account-mismatch apps/a.yaml:16"])
+
+
+def test_standard_input_is_read() -> None:
+    assert check("-f", "values.yaml", "-", stdin=OTHER_ACCOUNT) == (1, ["error pod-account-mismatch <stdin>:16"])
+
+
+def test_checks_that_need_values_are_skipped_and_counted() -> None:
+    result = run_chartgen("check", "-", "-v", stdin=OTHER_ACCOUNT)
+    assert result.returncode == 0
+    assert "that would need the Helm values" in result.stderr and "  pod-account-mismatch" in result.stderr
+    assert "values are valid" not in result.stderr
+
+
+def test_invalid_value_skips_only_the_checks_that_read_it() -> None:
+    write_files({"values.yaml": "global: {acls: {manageSystemACLs: [1]}}\n", "app.yaml": OTHER_ACCOUNT + TYPO})
+    in_manifests = [finding for finding in check("values.yaml", "app.yaml")[1] if "app.yaml" in finding]
+    assert in_manifests == ["error resource-field-unknown app.yaml:33"]
+
+
+def test_compiled_chart_stands_for_the_values() -> None:
+    write_files({"app.yaml": OTHER_ACCOUNT})
+    assert run_chartgen("build", "-f", "values.yaml").returncode == 0
+    for chart in (["charts/consul-0.1.0.tgz"], ["charts/consul/0.1.0"], ["-f", "charts/consul-0.1.0.tgz"]):
+        assert check(*chart, "app.yaml") == (1, ["error pod-account-mismatch app.yaml:16"])
+
+
+def test_build_file_lists_manifests_for_each_chart() -> None:
+    charts = "charts:\n- {name: 'c-{c}', values: ['{c}/values.yaml'], manifests: ['{c}/apps']}\n"
+    write_files({"chartgen.yaml": charts, "eu/values.yaml": ACLS, "us/values.yaml": "{}"})
+    write_files({"eu/apps/web.yaml": OTHER_ACCOUNT, "us/apps/web.yaml": OTHER_ACCOUNT})
+    assert check() == check(".") == (1, ["error pod-account-mismatch eu/apps/web.yaml:16"])
+    assert check("--chart", "c-us") == (0, [])
+
+
+def test_build_file_without_charts_lists_manifests() -> None:
+    write_files({"chartgen.yaml": "manifests: ['apps/*.yaml']\n", "apps/web.yaml": TYPO})
+    assert check() == (1, ["error resource-field-unknown apps/web.yaml:6"])
+    write_files({"chartgen.yaml": "manifests: [missing]\n"})
+    assert check() == (2, ["error file-not-found missing:1"])
+
+
+def test_discovered_manifests_never_fail() -> None:
+    write_files({"apps/web.yaml": OTHER_ACCOUNT, "apps/broken.yaml": f"{TYPO}  x: [\n"})
+    expected = ["warning yaml-syntax apps/broken.yaml:7", "warning pod-account-mismatch apps/web.yaml:16"]
+    assert check(".", "--fail-on", "warning") == (0, expected)
+
+
+def test_discovered_manifests_are_checked_against_what_all_values_agree_on() -> None:
+    write_files({"consul-dev.yaml": "connectInject: {logLevel: debug}\n", "apps/web.yaml": OTHER_ACCOUNT + TYPO})
+    assert check(".") == (0, ["warning resource-field-unknown apps/web.yaml:33"])
+
+
+def test_hook_for_values_still_skips_manifests() -> None:
+    write_files({"consul-defaults.yaml": TYPO})
+    assert check("--skip-others", "consul-defaults.yaml") == (0, [])
+
+
+def test_rendered_chart_is_not_taken_for_an_application() -> None:
+    rendered = run_chartgen("render", "-f", "values.yaml").stdout
+    code, findings = check("-", stdin=rendered)
+    assert code == 1 and "several-documents" in findings[0]
+
+
+@pytest.mark.parametrize(
+    "content",
+    [
+        TYPO.replace("\n", "\r\n").encode("utf-8-sig"),
+        TYPO.encode("utf-16"),
+        f"# comment\n---\n{TYPO}...\n---\n".encode(),
+        json.dumps(yaml.safe_load(TYPO), indent="\t").encode(),
+        json.dumps({"apiVersion": "v1", "kind": "List", "items": [yaml.safe_load(TYPO)]}).encode(),
+        "".join(f"{json.dumps(data, indent=2)}\n" for data in yaml.safe_load_all(make_service("a") + TYPO)).encode(),
+    ],
+    ids=["windows", "powershell", "empty-documents", "json", "list", "jq"],
+)
+def test_files_are_read_as_people_save_them(content: bytes) -> None:
+    code, findings = check("-", stdin=content)
+    assert code == 1 and [finding.split()[1] for finding in findings] == ["resource-field-unknown"]
+
+
+def test_syntax_error_does_not_hide_other_documents() -> None:
+    write_files({"app.yaml": f"{make_service('web')}  bad: a: b\n{TYPO}"})
+    assert check("app.yaml") == (1, ["error yaml-syntax app.yaml:9", "error resource-field-unknown app.yaml:15"])
+
+
+def test_templates_are_skipped_and_never_pass_alone() -> None:
+    write_files({"apps/web/Chart.yaml": "apiVersion: v2\nname: web\n", "apps/web/templates/a.yaml": HELM_TEMPLATE})
+    assert check("values.yaml", "apps") == (2, ["error nothing-checked"])
+    write_files({"apps/service.yaml": make_service("web")})
+    result = run_chartgen("check", "values.yaml", "apps")
+    assert result.returncode == 0 and "skipped 1 template" in result.stderr
+
+
+def test_findings_can_be_ignored() -> None:
+    comment = "# chartgen: ignore[resource-field-unknown]"
+    on_line, on_parent = TYPO.replace("}", f"}}  {comment}"), make_resource("Mesh", "mesh", f"{comment}\n  tsl: {{}}")
+    unused = make_resource("ServiceDefaults", "api", f"{{}}  {comment}")
+    write_files({"a.yaml": on_line + on_parent + unused, "b.yaml": TYPO.replace("web", "db")})
+    assert check("values.yaml", "a.yaml", "b.yaml") == (
+        1,
+        ["warning ignore-unused a.yaml:19", "error resource-field-unknown b.yaml:6"],
+    )
+    assert check("b.yaml", "--ignore", "resource-*") == (0, [])
+    assert check("b.yaml", "--lenient") == (0, ["warning resource-field-unknown b.yaml:6"])
+
+
+@pytest.mark.parametrize("report_format", FORMATS)
+def test_every_format_has_the_location_but_no_secret(report_format: str) -> None:
+    write_files({"app.yaml": make_resource("ServiceDefaults", "web", "{password: hunter2hunter2hunter2}")})
+    result = run_chartgen("check", "app.yaml", "--format", report_format)
+    assert result.returncode == 1 and "app.yaml" in result.stdout and "resource-field-unknown" in result.stdout
+    assert "hunter2" not in result.stdout + result.stderr
+
+
+def test_values_alone_load_no_manifest_code() -> None:
+    command = [sys.executable, "-X", "importtime", "-m", "chartgen", "check", "--ignore", "pod-*", "values.yaml"]
+    imports = subprocess.run(command, capture_output=True, text=True, check=True).stderr
+    assert "chartgen.rules" in imports and "chartgen.mesh" not in imports
