@@ -81,10 +81,19 @@ def check_volume_changes(installation: Installation, cluster: Snapshot) -> Itera
     rejection = f"Kubernetes will reject the upgrade, because the volumes of StatefulSet {new.name} are immutable"
     for key, change, hint in _list_volume_changes(old, new, installation, cluster):
         if old.claims and not list_bound_claims(old, cluster):
-            targets = " ".join((f"statefulset/{old.name}", *(f"pvc/{claim}" for claim in old.claims)))
-            command = f"{cluster.kubectl} delete {targets} --namespace {old.namespace} --ignore-not-found"
-            hint = suggest_command(command, "the servers have no volumes and no data yet; to replace them, first run ")
+            hint = _suggest_reinstall(old, installation, cluster)
         yield installation.locate_value(key).report("volume-change-rejected", f"{rejection}: {change}", hint=hint)
+
+
+def _suggest_reinstall(volume: Volume, installation: Installation, cluster: Snapshot) -> Hint:
+    """Return a hint to remove a release whose servers never got a volume, with its unbound PVCs."""
+    namespace = f"--namespace {installation.namespace}"
+    command = (
+        f"{cluster.helm} uninstall {installation.release} {namespace} && "
+        f"{cluster.kubectl} delete persistentvolumeclaims {' '.join(volume.claims)} {namespace} --ignore-not-found"
+    )
+    advice = "the servers have no data yet, so install again. To delete the release and its custom resources, run "
+    return suggest_command(command, advice)
 
 
 def _list_volume_changes(
