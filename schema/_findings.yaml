@@ -528,6 +528,10 @@ certificate-name-missing:
     The server certificate lacks a DNS name that is verified: `server.DATACENTER.DOMAIN` by agents,
     `NAME-server.NAMESPACE.svc` by the injector and the Jobs, or `*.server.DATACENTER.DOMAIN` in a federation. A
     wildcard covers exactly one label.
+gateway-api-missing:
+  weight: harmful
+  about: cluster
+  text: The injector watches Gateway API resources, but the chart does not install their CRDs and the cluster lacks them.
 generated-ca-incomplete:
   weight: harmful
   about: cluster

@@ -61,6 +61,7 @@ REPORTS = {
         ["crd-terminating"], STARTER, [*HEALTHY, make_crd(deletionTimestamp="2026-01-01T00:00:00Z", **HELM_OWNER)]
     ),
     "CRD of another owner": Report(["object-owned"], STARTER, [*HEALTHY, make_crd()]),
+    "no Gateway API": Report(["gateway-api-missing"], "global: {installK8sNetworkingCRDs: false}", HEALTHY),
     "OpenShift without its values": Report(["openshift-mismatch"], STARTER, HEALTHY, OPENSHIFT),
     "EKS with Calico": Report(["webhook-unreachable"], STARTER, [*HEALTHY, CALICO], {"version": "v1.34.1-eks-3025e55"}),
 }

@@ -13,6 +13,7 @@ TOPICS = {
     "cluster": "Cluster",
     "openshift": "Cluster",
     "crds": "Cluster",
+    "gateway_api": "Cluster",
     "webhooks": "Cluster",
     "release": "Helm release",
     # what must exist beforehand
