@@ -20,7 +20,7 @@ class SecretEntry(NamedTuple):
     key: RequiredKey
 
     def __str__(self) -> str:
-        return f"key {self.key.name} of Secret {self.secret.name}"
+        return f"Secret {self.secret.name} (key `{self.key.name}`)"
 
     def read(self, cluster: Snapshot) -> bytes | None:
         """Return the content, or None if the Secret or the key does not exist."""

@@ -71,7 +71,8 @@ def check_required_secrets(installation: Installation, cluster: Snapshot) -> Ite
             code, problem = "secret-key-missing", f"{subject} lacks {_describe_keys([key.name for key in missing])}"
             command = format_patch_command(secret, missing, cluster.kubectl)
             hint = suggest_command(command, "correct the key name in the values, or add what is missing with ")
-        message = f"{problem}, so {_list_names(secret.used_by)} will not start"
+        users = _list_names(secret.used_by) if live is None else "the pods that read it"
+        message = f"{problem}, so {users} will not start"
         if supplier := _find_supplier(secret, cluster):
             message += f" unless {supplier} supplies it"
         found = _describe_keys(present) if present else ""

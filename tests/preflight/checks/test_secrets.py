@@ -83,7 +83,7 @@ def test_federation_secret_needs_all_keys_and_json():
     assert "lacks the keys gossipEncryptionKey and replicationToken" in finding.message
     assert "openssl" not in finding.hint
     (finding,) = run_check(secrets.check_secret_content, values, [secret]).findings
-    assert "serverConfigJSON of Secret consul-federation is not a JSON object" in finding.message
+    assert "Secret consul-federation (key `serverConfigJSON`) is not a JSON object" in finding.message
 
 
 @pytest.mark.parametrize(
