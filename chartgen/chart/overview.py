@@ -35,4 +35,4 @@ def _select_fields(document: Document) -> Mapping[str, Any]:
     if document.kind in topology.KINDS or "spec" in head:
         return head
     metadata = {"name": document.name, "namespace": head["metadata"].get("namespace")}
-    return {"kind": document.kind, "metadata": metadata, "imagePullSecrets": head.get("imagePullSecrets")}
+    return {key: head.get(key) for key in ("apiVersion", "kind", "imagePullSecrets")} | {"metadata": metadata}

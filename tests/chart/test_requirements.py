@@ -9,6 +9,7 @@ from chartgen.rewrite import starter
 from chartgen.values import source
 from tests.support.commands import run_chartgen
 from tests.support.compiled import get_chart
+from tests.support.patches import compile_with_patches
 from tests.support.paths import ROOT
 
 
@@ -140,3 +141,14 @@ def test_notes_warn_if_an_uninstall_deletes_the_data():
     chart = chartgen.compile({"server": {"persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Delete"}}})
     assert "`helm uninstall` deletes the servers' data" in chart.files["templates/NOTES.txt"]
     assert "PersistentVolumeClaim data-" not in chart.files["templates/NOTES.txt"]
+
+
+@pytest.mark.parametrize("kind", ["Pod", "HorizontalPodAutoscaler", "Rollout"])
+def test_custom_resources_are_not_workloads(kind):
+    fields = "spec: {template: {spec: {containers: [1], volumes: 3}}}"
+    chart = compile_with_patches(
+        f"objects: [{{apiVersion: example.com/v1, kind: {kind}, metadata: {{name: a}}, {fields}}}]"
+    )
+    assert [each.name for each in chart.overview.requirements.workloads] == [
+        each.name for each in chartgen.compile({}).overview.requirements.workloads
+    ]

@@ -12,6 +12,7 @@ from chartgen.chart.requirements.workloads import (
     describe_workload,
     list_volumes,
 )
+from chartgen.kubernetes.merge_keys import is_built_in_api_version
 from chartgen.manifests.pod_security import LEVELS, PodSecurityLevel
 
 __all__ = [
@@ -90,13 +91,15 @@ def derive_requirements(
     must be active.
     """
     objects = tuple(objects)
-    autoscalers = [data for data in objects if data["kind"] == "HorizontalPodAutoscaler"]
-    workloads = tuple(filter(None, (describe_workload(data, namespace, autoscalers) for data in objects)))
+    # the fields of a custom resource have no known meaning, even if it shares its kind with a built-in object
+    built_in = [data for data in objects if is_built_in_api_version(str(data["apiVersion"]))]
+    autoscalers = [data for data in built_in if data["kind"] == "HorizontalPodAutoscaler"]
+    workloads = tuple(filter(None, (describe_workload(data, namespace, autoscalers) for data in built_in)))
     return Requirements(
         namespace=namespace,
         workloads=workloads,
-        volumes=tuple(volume for data in objects for volume in list_volumes(data, namespace)),
-        secrets=list_secret_requirements(objects, workloads, values, release, namespace),
+        volumes=tuple(volume for data in built_in for volume in list_volumes(data, namespace)),
+        secrets=list_secret_requirements(built_in, workloads, values, release, namespace),
         cluster_objects=tuple(
             (data["kind"], data["metadata"]["name"]) for data in objects if data["kind"] in CLUSTER_SCOPED_KINDS
         ),
