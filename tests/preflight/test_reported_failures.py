@@ -1,5 +1,6 @@
 """Failed installations from public reports: preflight names each cause, and nothing else, before the install."""
 
+from collections.abc import Mapping
 from typing import Any, NamedTuple
 
 import pytest
@@ -27,7 +28,7 @@ class Report(NamedTuple):
     values: str
     objects: list[Any]
     # the keyword arguments of `make_snapshot`
-    cluster: dict[str, Any] = {}
+    cluster: Mapping[str, Any] = {}
 
 
 def make_crd(**metadata):

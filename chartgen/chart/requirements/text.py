@@ -18,7 +18,7 @@ OWNERS = {
 def summarize_requirements(requirements: Requirements) -> str:
     """Return the requirements that a cluster most often lacks, such as "needs 3 nodes"; "" if there are none."""
     needs = [f"{requirements.nodes} nodes"] if requirements.nodes > 1 else []
-    needs += dict.fromkeys(_describe_storage_class(volume) for volume in requirements.volumes if volume.claims)
+    needs += dict.fromkeys(_describe_storage_class(volume) for volume in requirements.volumes if volume.claim_count)
     if "privileged" in requirements.pod_security.values():
         needs.append("the Pod Security level privileged")
     secrets = requirements.prerequisite_secrets
@@ -75,7 +75,7 @@ def list_cluster_requirements(requirements: Requirements) -> Iterator[str]:
     )
     for volume in requirements.volumes:
         yield (
-            f"Storage: {len(volume.claims)} × {volume.size} for {volume.kind} {volume.name}, "
+            f"Storage: {volume.claim_count} × {volume.size} for {volume.kind} {volume.name}, "
             f"from {_describe_storage_class(volume)}."
         )
     for namespace, level in requirements.pod_security.items():

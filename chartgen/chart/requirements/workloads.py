@@ -110,10 +110,18 @@ class Volume(NamedTuple):
     kind: str
     name: str
     namespace: str
-    # the names of the PVCs
-    claims: tuple[str, ...]
+    # the number of PVCs, and the name of their template; "" for a single PVC
+    claim_count: int
+    template: str
     # the PersistentVolumeClaimSpec
     spec: Mapping[str, Any]
+
+    @property
+    def claims(self) -> tuple[str, ...]:
+        """The names of the PVCs."""
+        if self.kind != "StatefulSet":
+            return (self.name,)
+        return tuple(f"{self.template}-{self.name}-{ordinal}" for ordinal in range(self.claim_count))
 
     @property
     def storage_class(self) -> str | None:
@@ -151,12 +159,11 @@ def list_volumes(data: Mapping[str, Any], namespace: str) -> Iterator[Volume]:
     kind, name = data["kind"], data["metadata"]["name"]
     namespace = data["metadata"].get("namespace") or namespace
     if kind == "PersistentVolumeClaim":
-        yield Volume(kind, name, namespace, (name,), get_map(data, "spec"))
+        yield Volume(kind, name, namespace, 1, "", get_map(data, "spec"))
     elif kind == "StatefulSet":
-        ordinals = range(_count_pods(data, ()) or 0)
         for _, template in iter_list_items(data, "spec", "volumeClaimTemplates"):
-            claims = tuple(f"{get_map(template, 'metadata').get('name')}-{name}-{ordinal}" for ordinal in ordinals)
-            yield Volume(kind, name, namespace, claims, get_map(template, "spec"))
+            template_name = str(get_map(template, "metadata").get("name"))
+            yield Volume(kind, name, namespace, _count_pods(data, ()) or 0, template_name, get_map(template, "spec"))
 
 
 def _count_pods(data: Mapping[str, Any], autoscalers: Iterable[Mapping[str, Any]]) -> int | None:

@@ -129,7 +129,7 @@ def _list_verified_names(installation: Installation) -> Iterator[str]:
         yield service
     if installation.get_value("global.federation.enabled") and (volume := find_server_volume(installation)):
         # mesh gateways route to each server by this name
-        yield from (f"{volume.name}-{ordinal}.{server}" for ordinal in range(len(volume.claims)))
+        yield from (f"{volume.name}-{ordinal}.{server}" for ordinal in range(volume.claim_count))
 
 
 def _report_problem(problem: "Problem", entry: SecretEntry, installation: Installation, cluster: Snapshot) -> Finding:
