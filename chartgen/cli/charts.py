@@ -100,7 +100,9 @@ def build_and_report_charts(
         if rows and not output.quiet:
             output.write(format_table(("chart", "version", "result"), rows) + "\n")
             if len(summaries) == 1:
-                print_next_step(summaries[0].next_step, summaries[0].published.archive, output)
+                context = next(result.build.context for result in results if result.summary is not None)
+                step_after = summaries[0].next_step._replace(context=context)
+                print_next_step(step_after, summaries[0].published.archive, output)
             output.write("\n")
         written = sum(chart.published.written for chart in summaries)
         counts = {"written": written, "unchanged": len(summaries) - written, "rejected": len(rejected)}

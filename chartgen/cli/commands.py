@@ -108,6 +108,7 @@ def cli() -> None:
       chartgen check values.yaml         Validate it
       chartgen explain server.replicas   Look up a value
       chartgen build -f values.yaml      Build the chart
+      chartgen preflight -f values.yaml  Check the cluster
       helm install consul charts/consul-0.1.0.tgz
     """
 

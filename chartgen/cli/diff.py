@@ -18,7 +18,7 @@ from chartgen.cli.diff_manifests import ManifestAdvisor
 from chartgen.cli.exit_codes import FINDINGS, SUCCESS
 from chartgen.cli.install_values import check_install_values, install_values_option, require_install_values
 from chartgen.cli.output import Output
-from chartgen.cli.target import print_next_step
+from chartgen.cli.target import print_commands
 from chartgen.compiler.options import Options
 from chartgen.compiler.selection import Selection
 from chartgen.diff import charts, comment, difference, gate, upgrade
@@ -264,8 +264,8 @@ def _print_helm_command(
         return
     action: Action = "upgrade" if running.objects else "install"
     step = NextStep(action, target, has_install_values="--late" in chart.flag_arguments)
-    note = "" if result.is_routine_upgrade or not running.objects else "complete the pre-upgrade steps first"
-    print_next_step(step, chart.name, output, note)
+    note = "" if result.is_routine_upgrade or not running.objects else "   # complete the pre-upgrade steps first"
+    print_commands([step.format_helm_command(chart.name) + note], target, output)
 
 
 def _print_difference(

@@ -1,6 +1,6 @@
 """Print which target a command used, and the next command to run."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 
 from chartgen.cli.output import Output
@@ -37,9 +37,15 @@ def print_chart_targets(targets: Mapping[str, Target], output: Output) -> None:
         output.info(f"target for {', '.join(names[:_MAX_NAMES])}{suffix}: {text}")
 
 
-def print_next_step(step: NextStep, archive: str | Path, output: Output, comment: str = "") -> None:
-    """Print the command for a step, and explain its placeholders."""
-    command = step.format_command(archive)
-    output.write(f"\n  {command}{f'   # {comment}' if comment else ''}\n")
-    if explanation := describe_placeholders(step.target, command):
+def print_next_step(step: NextStep, archive: str | Path, output: Output) -> None:
+    """Print the commands that follow a build: the preflight and, if it is known to be safe, the Helm command."""
+    purpose = "preview the upgrade" if step.action == "preflight" else "check the cluster first"
+    commands = (f"{step.format_preflight_command(archive)}   # {purpose}", step.format_helm_command(archive))
+    print_commands([*filter(None, commands)], step.target, output)
+
+
+def print_commands(commands: Sequence[str], target: Target, output: Output) -> None:
+    """Print commands to run next, and explain their placeholders."""
+    output.write("\n" + "".join(f"  {command}\n" for command in commands))
+    if explanation := describe_placeholders(target, " ".join(commands)):
         output.info(explanation)

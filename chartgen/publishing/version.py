@@ -55,7 +55,7 @@ class VersionDecision(NamedTuple):
     published_content: ChartContent | None = None
     # warnings about the previous version and the running Helm release
     warnings: tuple[Finding, ...] = ()
-    next_step: NextStep = NextStep("diff")
+    next_step: NextStep = NextStep("preflight")
 
     @property
     def content(self) -> ChartContent:
@@ -89,7 +89,7 @@ class ChartSummary(NamedTuple):
     kept: PreservedBaselineObjects | None = None
     # the reason for the version bump
     reason: str = ""
-    next_step: NextStep = NextStep("diff")
+    next_step: NextStep = NextStep("preflight")
 
     @property
     def target(self) -> Target:
@@ -163,11 +163,11 @@ def choose_version(
 def _choose_next_step(chart: Chart, root: Path, *, is_first: bool) -> tuple[tuple[Finding, ...], NextStep]:
     """Return any warnings about an unsafe upgrade from the baseline, and the step to suggest after the build."""
     # earlier chart versions do not show which one is running, and Helm rejects installing an existing release
-    step = NextStep("install" if is_first else "diff", chart.target, has_install_values=bool(chart.late))
+    step = NextStep("install" if is_first else "preflight", chart.target, has_install_values=bool(chart.late))
     baseline = chart.done.baseline if chart.done is not None else None
     if baseline is None:
         return (), step
-    step = step._replace(action="diff")
+    step = step._replace(action="preflight")
     if not baseline.is_complete:
         return (), step
     # imported lazily, since few builds have a baseline
@@ -180,9 +180,9 @@ def _choose_next_step(chart: Chart, root: Path, *, is_first: bool) -> tuple[tupl
         "harmful-upgrade",
         f"upgrading release {baseline.release} directly to this chart is unsafe: {impact.harm_reason}",
         weight="unwise",
-        hint=suggest_command(
-            step.format_command(root / f"{chart.name}-{chart.version}.tgz", comment=False)
-        ).with_suffix(" shows the steps to take before upgrading"),
+        hint=suggest_command(step.format_preflight_command(root / f"{chart.name}-{chart.version}.tgz")).with_suffix(
+            " shows the steps to take before upgrading"
+        ),
     )
     return (warning,), step
 

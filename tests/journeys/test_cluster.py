@@ -22,7 +22,11 @@ pytestmark = [
 
 
 def reader_of(cluster: Cluster, folder: Path) -> Reader:
-    return Reader(folder, {"helm": cluster.helm.program}, **cluster.helm.environment)
+    return Reader(
+        folder,
+        {"helm": cluster.helm.program, "kubectl": programs.ensure_program(programs.kubectl(), "kubectl")},
+        **cluster.helm.environment,
+    )
 
 
 def test_the_readme(cluster: Cluster, tmp_path: Path) -> None:

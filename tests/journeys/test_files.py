@@ -18,7 +18,7 @@ def reader(tmp_path: Path) -> Reader:
 
 def test_the_first_chart(reader: Reader) -> None:
     (first,) = (block for block in blocks("README.md") if "helm install" in block)
-    said = reader.run(first, leave_out="helm ")
+    said = reader.run(first, leave_out="helm |chartgen preflight ")
     # the page installs what the build tells to install
     (install,) = (line for line in first.splitlines() if line.startswith("helm install"))
     assert install in said

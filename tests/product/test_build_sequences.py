@@ -45,18 +45,18 @@ def get_next_command(done):
 
 INSTALL = "helm install consul charts/consul-{}.tgz --namespace consul --create-namespace"
 UPGRADE = "helm upgrade consul charts/consul-{}.tgz --namespace consul --reset-values"
-DIFF = "helm get manifest consul --namespace consul | chartgen diff - charts/consul-{}.tgz --namespace consul"
-DIFF_OF_UNKNOWN_RELEASE = "helm get manifest RELEASE --namespace NAMESPACE | chartgen diff - charts/consul-{}.tgz"
+PREFLIGHT = "chartgen preflight charts/consul-{}.tgz --namespace consul"
+PREFLIGHT_OF_UNKNOWN_RELEASE = "chartgen preflight charts/consul-{}.tgz --release RELEASE --namespace NAMESPACE"
 
 
 def test_each_build_prints_a_safe_next_command(tmp_path):
-    """The running version is unknown, so an upgrade starts with a diff, even after a rebuild."""
+    """The running version is unknown, so an upgrade starts with a preflight, even after a rebuild."""
     commands = []
     for server in ("{}", "{}", "{storage: 20Gi}", "{storage: 20Gi}", "{storage: 20Gi, logLevel: debug}"):
         (tmp_path / "values.yaml").write_text(f"server: {server}\n")
         commands.append(get_next_command(run_chartgen("build", "-f", "values.yaml", cwd=tmp_path)))
     install = INSTALL.format("0.1.0")
-    assert commands == [install, install, *map(DIFF_OF_UNKNOWN_RELEASE.format, ("1.0.0", "1.0.0", "1.0.1"))]
+    assert commands == [install, install, *map(PREFLIGHT_OF_UNKNOWN_RELEASE.format, ("1.0.0", "1.0.0", "1.0.1"))]
 
 
 def render_running_release(folder, *options):
@@ -67,8 +67,8 @@ def render_running_release(folder, *options):
     ("replaced", "command", "warning"),
     [
         ((), UPGRADE, ""),
-        ((":2.1", ":1.21"), DIFF, "1.21 → 2.1 must go through 2.0"),
-        (("10Gi", "5Gi"), DIFF, "the PVCs must grow from 5Gi to 10Gi"),
+        ((":2.1", ":1.21"), PREFLIGHT, "1.21 → 2.1 must go through 2.0"),
+        (("10Gi", "5Gi"), PREFLIGHT, "the PVCs must grow from 5Gi to 10Gi"),
     ],
     ids=["the same", "an older Consul", "smaller volumes"],
 )

@@ -96,7 +96,7 @@ def test_each_command_prints_the_next(tmp_path: Path) -> None:
     reader.run("sed -i 's/replicas: 3/replicas: 5/' values.yaml")
     follow_last(follow_last(reader.run(commands[0])))
     assert [" ".join(command.split()[:2]) for command in commands] == [
-        "chartgen build", "helm install", "helm get", "helm upgrade",
+        "chartgen build", "helm install", "chartgen preflight", "helm upgrade",
     ]  # fmt: skip
     assert "No differences" in reader.run(commands[2])
 

@@ -28,6 +28,30 @@ def make_object(
     return {"apiVersion": api_version, "kind": kind, "metadata": {**identity, **(metadata or {})}, **fields}
 
 
+def make_helm_metadata(release: str = "consul", namespace: str = "consul") -> dict[str, Any]:
+    """Return the label and annotations with which Helm marks the objects of a release."""
+    annotations = {"meta.helm.sh/release-name": release, "meta.helm.sh/release-namespace": namespace}
+    return {"labels": {"app.kubernetes.io/managed-by": "Helm"}, "annotations": annotations}
+
+
+def make_pod_webhook(
+    name: str = "policy.example.com", *, kind: str = "MutatingWebhookConfiguration", metadata: Any = None, **fields: Any
+) -> dict[str, Any]:
+    """Return the configuration `other`, which sends new pods to the Service `backend` in the namespace `default`."""
+    webhook = {
+        "name": name,
+        "clientConfig": {"service": {"name": "backend", "namespace": "default"}},
+        "rules": [{"apiGroups": [""], "apiVersions": ["v1"], "resources": ["pods"], "operations": ["CREATE"]}],
+        "failurePolicy": "Fail",
+        "sideEffects": "None",
+        "admissionReviewVersions": ["v1"],
+        **fields,
+    }
+    return make_object(
+        kind, "other", api_version="admissionregistration.k8s.io/v1", metadata=metadata, webhooks=[webhook]
+    )
+
+
 @cache
 def _compile_values(values: str, consul: str | None) -> CheckResult:
     return pipeline.run_pipeline(LoadedValues((source.read_text(values, "values.yaml"),)), Options(consul=consul))

@@ -57,7 +57,7 @@ def test_build_stays_on_the_previous_consul_version(project: Path) -> None:
     assert result.stdout.startswith("consul 0.1.1, a patch bump")
     assert "Consul 1.21 (from the previous version: consul 0.1.0)" in result.stderr
     assert "to upgrade, pass --consul 2.0" in result.stderr
-    assert "helm get manifest RELEASE --namespace NAMESPACE |" in result.stdout
+    assert "consul-0.1.1.tgz --release RELEASE --namespace NAMESPACE" in result.stdout
     assert "hashicorp/consul:1.21" in run_chartgen("render", "-f", "values.yaml", cwd=project).stdout
 
 

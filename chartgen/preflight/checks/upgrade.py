@@ -64,7 +64,11 @@ def dismiss_unused_crds(difference: UpgradeDiff, cluster: Snapshot) -> UpgradeDi
     return replace(difference, impacts=tuple(map(refine, difference.impacts)))
 
 
-@check("The upgrade is accepted and keeps the data", applies=lambda installation: installation.existing)
+@check(
+    "The upgrade is accepted and keeps the data",
+    reads=_list_crd_deletion_queries,
+    applies=lambda installation: installation.existing,
+)
 def check_upgrade_impact(installation: Installation, cluster: Snapshot) -> Iterator[Finding]:
     """Report an upgrade that `diff` finds harmful. A deleted CRD is left to `check_deleted_crds`, if it can tell."""
     if installation.difference is None:

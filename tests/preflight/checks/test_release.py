@@ -1,0 +1,83 @@
+"""Checks of the Helm release's state, the ownership of objects, and permissions."""
+
+import pytest
+
+from chartgen.preflight.checks import release
+from chartgen.preflight.installation import HelmRelease
+from chartgen.preflight.snapshot import Permission
+from tests.support.preflight import make_helm_metadata, make_installation, make_object, make_release, run_check
+
+
+@pytest.mark.parametrize(
+    ("fields", "status", "command"),
+    [
+        ({}, "passed", None),
+        ({"status": "failed"}, "warning", "helm history consul --namespace consul"),
+        ({"status": "pending-upgrade", "revision": 2}, "failed", "helm rollback consul --namespace consul 1"),
+        (
+            {"status": "pending-install", "deployed_revision": None},
+            "failed",
+            "helm uninstall consul --namespace consul",
+        ),
+        ({"status": "uninstalling"}, "failed", "helm uninstall consul --namespace consul"),
+    ],
+)
+def test_unfinished_operation_blocks_the_release(fields: dict, status: str, command: str | None) -> None:
+    outcome = run_check(release.check_release_state, make_installation(existing=make_release(**fields)))
+    assert (outcome.status, next((finding.hint.command for finding in outcome.findings), None)) == (status, command)
+
+
+def test_release_name_must_be_free_and_short() -> None:
+    other = HelmRelease(chart_yaml={"name": "redis"}, objects=(make_object("Service", "redis", "consul"),))
+    for installation in (make_installation(existing=other), make_installation(release="x" * 50)):
+        (finding,) = run_check(release.check_release_state, installation).findings
+        assert finding.code == "release-name-unusable"
+
+
+@pytest.mark.parametrize(
+    ("metadata", "status"),
+    [
+        (None, "failed"),
+        (make_helm_metadata("consul", "elsewhere"), "failed"),
+        ({"annotations": make_helm_metadata()["annotations"]}, "failed"),
+        (make_helm_metadata(), "passed"),
+    ],
+)
+def test_existing_object_must_belong_to_the_release(metadata: dict | None, status: str) -> None:
+    live = make_object("Service", "consul-consul-dns", "consul", metadata=metadata)
+    assert run_check(release.check_ownership, "{}", [live]).status == status
+
+
+def test_hooks_and_deployed_objects_need_no_owner() -> None:
+    hook = make_object("Job", "consul-consul-gateway-resources", "consul")
+    assert hook["metadata"]["name"] in [job["metadata"]["name"] for job in make_installation().list_objects("Job")]
+    assert run_check(release.check_ownership, "{}", [hook]).status == "passed"
+    live = make_object("Service", "consul-consul-dns", "consul")
+    assert run_check(release.check_ownership, make_installation(existing=make_release()), [live]).status == "passed"
+
+
+def test_foreign_gateway_api_crds_are_added_to_the_existing_ones() -> None:
+    gateways, routes = "gateways.gateway.networking.k8s.io", "httproutes.gateway.networking.k8s.io"
+    live = [make_object("CustomResourceDefinition", name) for name in (gateways, routes)]
+    (finding,) = run_check(release.check_ownership, f"global: {{crds: {{existing: {gateways}}}}}", live).findings
+    assert finding.hint == f"set global.crds.existing: {gateways} {routes}"
+    assert (
+        run_check(release.check_ownership, f"global: {{crds: {{existing: {gateways} {routes}}}}}", live).status
+        == "passed"
+    )
+
+
+def test_missing_permission_is_an_error_unless_the_user_is_read_only() -> None:
+    (finding,) = run_check(release.check_permissions, forbidden=[Permission("create", "ClusterRole")]).findings
+    assert (finding.severity, finding.message.rpartition(": ")[2]) == ("error", "create ClusterRole")
+    writes = [item for item in release.check_permissions.reads(make_installation()) if item.verb not in ("get", "list")]
+    assert run_check(release.check_permissions, forbidden=writes).status == "warning"
+
+
+def test_creating_namespaces_is_needed_only_for_a_new_namespace() -> None:
+    forbidden = [Permission("create", "Namespace")]
+    for name, status in (("other", "failed"), ("consul", "passed")):
+        assert (
+            run_check(release.check_permissions, "{}", [make_object("Namespace", name)], forbidden=forbidden).status
+            == status
+        )

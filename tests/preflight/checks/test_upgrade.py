@@ -1,0 +1,80 @@
+"""Checks before an upgrade."""
+
+from dataclasses import replace
+from functools import cache
+from typing import Any
+
+import pytest
+
+from chartgen.compiler.options import Options
+from chartgen.preflight.candidate import Candidate
+from chartgen.preflight.checks import upgrade
+from chartgen.preflight.installation import Installation
+from chartgen.target import Target
+from chartgen.values import source
+from chartgen.values.inputs import LoadedValues
+from tests.support.preflight import make_installation, make_object, make_release, run_check
+
+RUNNING = "connectInject: {enabled: false}\nserver: {replicas: 3}\n"
+RESTARTING = f"{RUNNING}global: {{logLevel: debug}}\n"
+MESH = make_object("Mesh", "mesh", "apps", api_version="consul.hashicorp.com/v1alpha1")
+
+
+@cache
+def plan_upgrade(old: str, new: str) -> Installation:
+    existing = make_release(old)
+    candidate = Candidate(LoadedValues((source.read_text(new, "values.yaml"),)), Options())
+    difference, _ = candidate.assess_upgrade(existing, Target("consul", "consul"))
+    return replace(make_installation(new, existing=existing), difference=difference)
+
+
+def make_servers(ready: int = 3, updated: int = 3) -> dict[str, Any]:
+    (servers,) = make_installation(RUNNING).list_objects("StatefulSet")
+    return {**servers, "status": {"readyReplicas": ready, "updatedReplicas": updated}}
+
+
+def test_harmful_upgrade_is_located_at_its_value() -> None:
+    installation = plan_upgrade(RUNNING, RUNNING.replace("3}", "3, storage: 20Gi}"))
+    (finding,) = run_check(upgrade.check_upgrade_impact, installation).findings
+    assert (finding.code, finding.path, finding.spans[0].line) == ("upgrade-unsafe", ("server", "storage"), 2)
+    assert run_check(upgrade.check_upgrade_impact, plan_upgrade(RUNNING, RESTARTING)).status == "passed"
+
+
+def test_deleting_a_crd_is_an_error_only_if_objects_are_lost() -> None:
+    installation = plan_upgrade("server: {replicas: 3}", RUNNING)
+    (finding,) = run_check(upgrade.check_deleted_crds, installation, [MESH]).findings
+    assert finding.message.endswith("apps/mesh") and finding.path == ("connectInject", "enabled")
+    keep = {"annotations": {"helm.sh/resource-policy": "keep"}}
+    kept = make_object("CustomResourceDefinition", "meshes.consul.hashicorp.com", metadata=keep)
+    for objects in ([], [MESH, kept]):
+        assert run_check(upgrade.check_deleted_crds, installation, objects).status == "passed"
+
+
+def test_deleting_a_crd_is_unsafe_if_its_objects_are_unknown() -> None:
+    installation, forbidden = plan_upgrade("server: {replicas: 3}", RUNNING), ["Mesh.consul.hashicorp.com"]
+    assert run_check(upgrade.check_upgrade_impact, installation).status == "passed"
+    assert run_check(upgrade.check_upgrade_impact, installation, forbidden=forbidden).status == "failed"
+
+
+@pytest.mark.parametrize(
+    ("values", "ready", "updated", "status"),
+    [
+        (RESTARTING, 3, 3, "passed"),
+        (RESTARTING, 2, 3, "failed"),
+        (RESTARTING, 0, 3, "warning"),
+        (RUNNING, 2, 3, "warning"),
+        (RESTARTING, 3, 1, "failed"),
+        (RUNNING, 3, 1, "passed"),
+    ],
+)
+def test_servers_must_be_settled_before_a_restart(values: str, ready: int, updated: int, status: str) -> None:
+    objects = [make_servers(ready, updated)]
+    assert run_check(upgrade.check_server_health, plan_upgrade(RUNNING, values), objects).status == status
+
+
+@pytest.mark.parametrize(("tag", "status"), [("1.21.5", "failed"), ("2.9.0", "failed"), ("2.0.1", "passed")])
+def test_upgrade_path_starts_at_the_image_that_really_runs(tag: str, status: str) -> None:
+    servers = make_servers()
+    spec = {"containers": [{"name": "consul", "image": f"hashicorp/consul:{tag}"}]}
+    pod = make_object("Pod", "server-0", "consul", metadata=servers["spec"]["template"]["metadata"], spec=spec)
+    assert run_check(upgrade.check_running_version, plan_upgrade(RUNNING, RUNNING), [servers, pod]).status == status
