@@ -19,7 +19,9 @@ from typing import NamedTuple
 
 import click
 
-from tests.support import fleets, large_repository
+from tests.cluster import control_plane, programs
+from tests.cluster.api import connect_with_kubeconfig
+from tests.support import fleets, large_cluster, large_repository
 from tests.support.paths import ROOT
 from tools.official import charts
 
@@ -32,6 +34,9 @@ FLEET_SIZE = 200
 DIFF_FLEET_SIZE, DIFF_BUDGET_MB = 400, 200
 REPOSITORY_FILES, REPOSITORY_BUDGET_SECONDS = 10_000, 5
 MANIFESTS, MANIFESTS_BUDGET_SECONDS, MANIFESTS_BUDGET_MB = 5_000, 10, 300
+
+LOCAL_PREFLIGHT_BUDGET_SECONDS = 3
+LARGE_CLUSTER_NODES, LARGE_CLUSTER_PODS, LARGE_CLUSTER_BUDGET_SECONDS, LARGE_CLUSTER_BUDGET_MB = 500, 10_000, 15, 300
 
 
 class SampleSizes(NamedTuple):
@@ -199,6 +204,40 @@ def measure_manifests() -> bool:
     return all(verdicts)
 
 
+def time_preflight(directory: Path, kubeconfig: Path) -> tuple[Duration, float]:
+    """Return the duration of a preflight, and the peak megabytes of its largest process."""
+    start = time.perf_counter()
+    usage = run_chartgen(directory, "preflight", "-f", str(SECURE), "--kubeconfig", str(kubeconfig))
+    return Duration(time.perf_counter() - start, get_cpu_seconds(usage)), get_peak_megabytes(usage)
+
+
+def measure_preflight() -> bool:
+    """Measure `preflight` on a local control plane, and then with many nodes and pods added to it."""
+    if not programs.are_built() or not shutil.which("kubectl"):
+        click.echo("preflight: not measured; it needs kubectl, and the programs that `make test-cluster` builds")
+        return True
+    version = programs.KUBERNETES["newest"]
+    with create_scratch_directory() as directory, control_plane.run_control_plane(version) as kubeconfig:
+        local = sorted(time_preflight(directory, kubeconfig)[0] for _ in range(3))[1]
+        api, large_config = connect_with_kubeconfig(kubeconfig), directory / "kubeconfig"
+        with large_cluster.serve_large_cluster(api, large_config, LARGE_CLUSTER_NODES, LARGE_CLUSTER_PODS):
+            large, megabytes = time_preflight(directory, large_config)
+    size = f"{LARGE_CLUSTER_NODES} nodes and {LARGE_CLUSTER_PODS:,} pods"
+    verdicts = [
+        report(
+            f"preflight on a local cluster: {local.wall:.1f} s, {local.cpu:.1f} s of CPU time",
+            f"{LOCAL_PREFLIGHT_BUDGET_SECONDS} s",
+            local.wall <= LOCAL_PREFLIGHT_BUDGET_SECONDS,
+        ),
+        report(
+            f"preflight with {size}: {large.wall:.1f} s, {large.cpu:.1f} s of CPU time, {megabytes:.0f} MB",
+            f"{LARGE_CLUSTER_BUDGET_SECONDS} s and {LARGE_CLUSTER_BUDGET_MB} MB",
+            large.wall <= LARGE_CLUSTER_BUDGET_SECONDS and megabytes <= LARGE_CLUSTER_BUDGET_MB,
+        ),
+    ]
+    return all(verdicts)
+
+
 @click.command()
 @click.option("--quick", is_flag=True, help="Measure only `check`, `build` and the fleet, with fewer runs.")
 @click.option("--chart", "version", default="", help="The official chart version. Defaults to the newest downloaded.")
@@ -215,7 +254,7 @@ def main(*, quick: bool, version: str) -> None:
     verdicts = [measure_single_chart(chart, sizes), measure_fleet(chart, sizes)]
     if not quick:
         measure_scaling()
-        verdicts += [measure_fleet_diff(), measure_large_repository(), measure_manifests()]
+        verdicts += [measure_fleet_diff(), measure_large_repository(), measure_manifests(), measure_preflight()]
     sys.exit(0 if all(verdicts) else 1)
 
 
