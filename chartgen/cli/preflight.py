@@ -79,7 +79,7 @@ def preflight(
     fail_level = fail_on or build_file.fail_on
     if is_project_run(build_file, inputs, choice, has_paths=chart is not None):
         adjustments.load()
-        return _check_fleet(build_file, choice, kubectl, output, fail_level)
+        return _check_fleet(build_file, choice, kubectl, _list_build_flags(compiling, adjustments), output, fail_level)
     values_flags = _list_values_flags(inputs)
     if chart is None:
         loaded, options = ChartInput(inputs, adjustments, None).read(
@@ -130,12 +130,19 @@ def _list_build_flags(compiling: common.CompileFlags, adjustments: common.Transf
     return (*adjustments.list_flags(compiling.late), *version, *(() if compiling.strict else ("--lenient",)))
 
 
-def _check_fleet(build_file: BuildFile, choice: ChartSelection, kubectl: Kubectl, output: Output, fail_on: str) -> int:
+def _check_fleet(
+    build_file: BuildFile,
+    choice: ChartSelection,
+    kubectl: Kubectl,
+    build_flags: tuple[str, ...],
+    output: Output,
+    fail_on: str,
+) -> int:
     """Check the selected charts of chartgen.yaml, print the results, and return the exit code."""
     charts = resolve_charts(build_file, choice, output)
     results = []
     with show_progress(len(charts.builds), "checking clusters", output) as advance:
-        for result in fleet.check_clusters(charts, kubectl):
+        for result in fleet.check_clusters(charts, kubectl, build_flags):
             results.append(result if not get_exit_code(result.findings, fail_on) else result._replace(commands=()))
             advance()
     findings = attach_fallback_locations((*escalate_empty_chart_list(charts), *merge_findings(results)), [FILE])

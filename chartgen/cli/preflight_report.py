@@ -100,6 +100,10 @@ def _format_details(result: PreflightResult, output: Output) -> str:
             has_object_option=False,
         )
         lines += ("", preview.rstrip("\n"))
+        if result.has_cluster_flags and result.connection and not result.difference.is_routine_upgrade:
+            lines.append(
+                f"Commands in these steps use the current context; switch to {result.connection.context} first."
+            )
     return "\n".join(lines) + "\n"
 
 

@@ -40,12 +40,18 @@ class Candidate(NamedTuple):
     # whether the Consul version defaults to that of the running release, as in `diff`
     follows_release: bool = False
 
+    def with_running_release(self, existing: HelmRelease) -> "Candidate":
+        """Return the candidate with the release's Consul version as a default, if it follows the release."""
+        running = inspect_manifests(existing.objects)._replace(release=None, namespace=None)
+        return self._replace(options=self.options.with_target_candidates(running)) if self.follows_release else self
+
     def compile_chart(self, target: Target) -> tuple[Chart, CheckResult]:
         """Compile the values that Helm will use, including install-time values. Raise `Rejected` on errors."""
         kept = charts.select_install_values(target, self.options.late)
-        checked = pipeline.run_pipeline(
-            self.loaded._replace(sources=(*self.loaded.sources, *kept, *self.overrides)), self.options
-        )
+        # the findings about a built chart's values were reported when it was built
+        options = self.options._replace(selection=Selection(ignore=("*",))) if self.path else self.options
+        loaded = self.loaded._replace(sources=(*self.loaded.sources, *kept, *self.overrides))
+        checked = pipeline.run_pipeline(loaded, options)
         if checked.chart is None:
             raise Rejected(checked.findings)
         return checked.chart, checked

@@ -32,14 +32,25 @@ class ChartPreflight(NamedTuple):
         return self.result.findings
 
 
-def check_clusters(charts: ProjectCharts, kubectl: Kubectl) -> Iterator[ChartPreflight]:
-    """Yield the preflight of each chart, in order. An unreachable cluster does not stop the others."""
+def check_clusters(charts: ProjectCharts, kubectl: Kubectl, build_flags: tuple[str, ...]) -> Iterator[ChartPreflight]:
+    """Yield the preflight of each chart, in order. An unreachable cluster does not stop the others.
+
+    `build_flags` are the command-line options that override `chartgen.yaml`, which the printed builds repeat.
+    """
     builds = [*map(TargetFinder().add_previous_version, charts.builds)]
-    check_build = partial(_check_build, selection=charts.selection, kubectl=kubectl, is_only_chart=len(builds) == 1)
+    check_build = partial(
+        _check_build,
+        selection=charts.selection,
+        kubectl=kubectl,
+        build_flags=build_flags,
+        is_only_chart=len(builds) == 1,
+    )
     return map_in_processes(check_build, builds, _PARALLEL_CLUSTERS)
 
 
-def _check_build(build: Build, *, selection: Selection, kubectl: Kubectl, is_only_chart: bool) -> ChartPreflight:
+def _check_build(
+    build: Build, *, selection: Selection, kubectl: Kubectl, build_flags: tuple[str, ...], is_only_chart: bool
+) -> ChartPreflight:
     kubectl = kubectl._replace(context=kubectl.context or build.context)
     if kubectl.context is None and not is_only_chart:
         missing = Finding(
@@ -51,7 +62,9 @@ def _check_build(build: Build, *, selection: Selection, kubectl: Kubectl, is_onl
     try:
         candidate = Candidate(build.load_values(ValuesFiles(DiskFiles())), build.make_options(selection))
         result = run_preflight(candidate, kubectl)
-        build_command = BuildCommand(("--chart", build.name), build.output, build.version, bool(build.registry))
+        build_command = BuildCommand(
+            ("--chart", build.name, *build_flags), build.output, build.version, bool(build.registry)
+        )
         return ChartPreflight(
             build, result._replace(candidate=None), list_next_commands(result, kubectl, build_command)
         )

@@ -4,20 +4,22 @@ from collections.abc import Callable
 from dataclasses import replace
 from typing import NamedTuple
 
+from chartgen.compiler import pipeline
+from chartgen.compiler.selection import create_selector
 from chartgen.diff.difference import UpgradeDiff
-from chartgen.findings import Finding, KeyPath
-from chartgen.preflight import checklist, checks, helm_storage, queries, reader
+from chartgen.findings import Finding, Rejected
+from chartgen.preflight import checklist, checks, helm_storage, queries
 from chartgen.preflight.candidate import Candidate
 from chartgen.preflight.checklist import CheckOutcome
 from chartgen.preflight.checks.upgrade import dismiss_unused_crds
 from chartgen.preflight.helm_command import HelmCommand, plan_helm_command
 from chartgen.preflight.installation import HelmRelease, Installation, plan_installation
 from chartgen.preflight.kubectl import Connection, Kubectl
+from chartgen.preflight.reader import ClusterReader, connect_to_cluster
 from chartgen.preflight.snapshot import Snapshot, Unreadable
 from chartgen.publishing.next_step import PROPOSED_NAME
 from chartgen.secrets.findings import redact_findings
 from chartgen.target import Target, TargetCandidate, TargetOrigin
-from chartgen.target.inputs import inspect_manifests
 
 
 class PreflightResult(NamedTuple):
@@ -35,6 +37,8 @@ class PreflightResult(NamedTuple):
     helm_command: HelmCommand | None = None
     # the input, with what the running release says about its target
     candidate: Candidate | None = None
+    # whether the cluster was selected with --context or --kubeconfig, rather than being the current one
+    has_cluster_flags: bool = False
 
 
 def run_preflight(
@@ -42,46 +46,58 @@ def run_preflight(
 ) -> PreflightResult:
     """Check a candidate against a cluster. Raise `Rejected` if the values are invalid or the cluster is unreachable."""
     target = _resolve_target(candidate)
-    # invalid values are reported without waiting for a cluster
-    chart, checked = candidate.compile_chart(target)
-    connection = kubectl.find_connection()
-    on_connect(connection)
-    cluster_reader = reader.connect_to_cluster(kubectl.pin_context(connection), connection)
+    cluster_reader = _connect_for(candidate, kubectl, on_connect)
     stored = helm_storage.read_helm_release(cluster_reader.kubectl, target.release, target.namespace)
     # `helm uninstall --keep-history` leaves a record, but no objects
     has_history = isinstance(stored, HelmRelease) and stored.status == "uninstalled"
     stored = None if has_history else stored
-    difference = None
-    rejected_keys: tuple[KeyPath, ...] = ()
-    if isinstance(stored, HelmRelease):
-        if candidate.follows_release:
-            running = inspect_manifests(stored.objects)._replace(release=None, namespace=None)
-            candidate = candidate._replace(options=candidate.options.with_target_candidates(running))
-        target = replace(_resolve_target(candidate), install_values=stored.values)
-        chart, checked = candidate.compile_chart(target)
-        difference, rejected_keys = candidate.assess_upgrade(stored, target)
+    existing = stored if isinstance(stored, HelmRelease) else None
+    if existing is not None:
+        candidate = candidate.with_running_release(existing)
+        target = replace(_resolve_target(candidate), install_values=existing.values)
+    chart, checked = candidate.compile_chart(target)
+    difference, rejected_keys = candidate.assess_upgrade(existing, target) if existing else (None, ())
+    is_selected = create_selector(candidate.options.selection, checked.merged.sources).record_and_select
     with chart.target.use_consul():
         installation = plan_installation(chart, checked.expanded, target.release, target.namespace, stored)
         installation = replace(installation, difference=difference)
         cluster = cluster_reader.read_snapshot(queries.list_requests(checks.list_checks(), installation))
         cluster = replace(cluster, kubectl=kubectl.format_program("kubectl"), helm=kubectl.format_program("helm"))
-        outcomes = _run_checklist(installation, cluster, checked.selection.record_and_select)
-    # the findings about a built chart's values were reported when it was built
-    findings = [*(() if candidate.path else checked.findings)]
-    findings += (finding for _, outcome in outcomes for finding in outcome.findings)
-    findings += filter(checked.selection.record_and_select, _report_obstacles(outcomes, installation))
+        outcomes = _run_checklist(installation, cluster, is_selected)
+    findings = [
+        *checked.findings,
+        *(finding for _, outcome in outcomes for finding in outcome.findings),
+        *filter(is_selected, _report_obstacles(outcomes, installation)),
+    ]
+    helm_command = None
+    if not isinstance(stored, Unreadable):
+        helm_command = plan_helm_command(candidate, installation, cluster, rejected_keys, has_history=has_history)
     return PreflightResult(
-        redact_findings(findings, data=[chart.values]),
-        connection,
-        cluster.version,
-        target,
-        tuple(outcomes),
-        difference and dismiss_unused_crds(difference, cluster),
-        None
-        if isinstance(stored, Unreadable)
-        else plan_helm_command(candidate, installation, cluster, rejected_keys, has_history=has_history),
-        candidate,
+        findings=redact_findings(findings, data=[chart.values]),
+        connection=cluster_reader.connection,
+        kubernetes_version=cluster.version,
+        target=target,
+        outcomes=tuple(outcomes),
+        difference=difference and dismiss_unused_crds(difference, cluster),
+        helm_command=helm_command,
+        candidate=candidate,
+        has_cluster_flags=bool(kubectl.list_flags()),
     )
+
+
+def _connect_for(candidate: Candidate, kubectl: Kubectl, on_connect: Callable[[Connection], object]) -> ClusterReader:
+    """Connect to the cluster. If that fails, raise `Rejected` with any errors in the values too."""
+    if candidate.loaded.findings:
+        # unreadable values need no cluster to be reported
+        candidate.compile_chart(_resolve_target(candidate))
+    try:
+        connection = kubectl.find_connection()
+        on_connect(connection)
+        return connect_to_cluster(kubectl.pin_context(connection), connection)
+    except Rejected as unreachable:
+        value_findings = pipeline.run_pipeline(candidate.loaded, candidate.options).findings
+        errors = (finding for finding in value_findings if finding.severity == "error" and not candidate.path)
+        raise Rejected([*unreachable.diagnostics, *errors]) from None
 
 
 def _resolve_target(candidate: Candidate) -> Target:

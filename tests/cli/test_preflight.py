@@ -135,6 +135,7 @@ def test_missing_kubectl_and_unreachable_cluster_exit_with_2(project: Project) -
     project.set_cluster(unreachable=["fake"])
     report = project.run_json("-f", "values.yaml", "--fail-on", "never")
     assert (report["codes"], report["exit"]) == (["cluster-unreachable"], 2)
+    assert project.run_json("--set", "server.replica=3")["codes"] == ["cluster-unreachable", "unknown-key"]
     project.kubectl.write_text("#!/bin/sh\necho 'error: current-context must exist' >&2\nexit 1\n")
     assert project.run_json("-f", "values.yaml")["codes"] == ["cluster-unreachable"]
     project.kubectl.unlink()

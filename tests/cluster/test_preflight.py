@@ -173,7 +173,8 @@ def test_crds_left_by_an_earlier_installation(operator: Operator) -> None:
         crd["metadata"].update(make_helm_metadata())
         api.apply(crd)
     stuck = make_object("MeshService", "stuck", NAMESPACE, api_version="consul.hashicorp.com/v1alpha1")
-    api.apply({**stuck, "metadata": {**stuck["metadata"], "finalizers": ["example.com/hold"]}})
+    held = {**stuck, "metadata": {**stuck["metadata"], "finalizers": ["example.com/hold"]}}
+    wait_until(lambda: api.request(api.paths(stuck, NAMESPACE)[0], "POST", held).fine)
     api.request(api.paths(deleted, "")[1], "DELETE")
     operator.values = {"server.replicas": 3}
     try:

@@ -16,7 +16,9 @@ from tests.cluster.infrastructure import make_node
 def make_large_node(number: int) -> dict[str, Any]:
     """Return a node that lists 50 images, as a kubelet does."""
     node = make_node(f"node-{number}", cpu="16", memory="64Gi", pods=110)
-    images = [{"names": [f"registry.example.com/app-{index}@sha256:{index:064x}"], "sizeBytes": 1} for index in range(50)]
+    images = [
+        {"names": [f"registry.example.com/app-{index}@sha256:{index:064x}"], "sizeBytes": 1} for index in range(50)
+    ]
     return {**node, "status": {**node["status"], "images": images}}
 
 
