@@ -8,7 +8,8 @@ from chartgen.compiler.options import Options
 from chartgen.discovery.snapshot import Snapshot
 from chartgen.discovery.version_pins import VersionPin, find_version_pins, is_passed_by_command
 from chartgen.findings import Finding
-from chartgen.schema import consul_versions
+from chartgen.schema import chart_versions, consul_versions
+from chartgen.schema.chart_pin import resolve_pin
 from chartgen.values.source import Source
 
 
@@ -29,11 +30,30 @@ class DiscoveredFileChecker:
 
         is_compiled = consul_versions.is_version_explicit() or any(target.consul for target in options.candidates)
         if not (is_compiled or options.chart_version):
-            for (repository, _), pins in zip(self._snapshots, self._pins, strict=True):
-                if repository.contains(name):
-                    own = [pin for pin in pins if is_passed_by_command(repository, pin, repository.normalize(name))]
-                    return discovered_files.check_with_pins(name, check_against, own, pins)
+            return discovered_files.check_with_pins(name, check_against, *self._find_pins(name))
         return check_against(None)
+
+    def find_script_version(self, name: str) -> str | None:
+        """Return the oldest chart version of the commands that pass a file, or None unless each states one."""
+        versions = [chart_versions.find_recorded_version(pin.version or "") for pin in self._find_pins(name)[0]]
+        known = [version for version in versions if version]
+        return min(known, key=consul_versions.parse_version_number, default=None) if known == versions else None
+
+    def guess_version(self, name: str, run_check: Callable[[Options], list[Finding]]) -> str | None:
+        """Return a chart version from elsewhere in the repository if it fits a file better than the current chart."""
+        if consul_versions.is_version_explicit() or not (pins := self._find_pins(name)[1]):
+            return None
+        better = discovered_files.find_better_fit(
+            lambda pin: run_check(Options(chart_version=pin.version if pin else None)), run_check(Options()), pins
+        )
+        return resolve_pin(better[0].version or "").version if better else None
+
+    def _find_pins(self, name: str) -> tuple[list[VersionPin], list[VersionPin]]:
+        """Return the pins of the commands that pass a file, and all pins of the file's repository."""
+        for (repository, _), pins in zip(self._snapshots, self._pins, strict=True):
+            if repository.contains(name):
+                return [pin for pin in pins if is_passed_by_command(repository, pin, repository.normalize(name))], pins
+        return [], []
 
     @cached_property
     def _pins(self) -> list[list[VersionPin]]:

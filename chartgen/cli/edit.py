@@ -14,6 +14,7 @@ from chartgen.cli import edit_deployments, values_search
 from chartgen.cli.check_discovered import DiscoveredFileChecker
 from chartgen.cli.command import command
 from chartgen.cli.deployment_search import DeploymentSearch, find_deployments
+from chartgen.cli.edit_pins import PinnedFileChecker
 from chartgen.cli.options import (
     CONSUL,
     SKIP_OTHERS,
@@ -49,6 +50,8 @@ from chartgen.values.writing import write_file
 EditResult: TypeAlias = tuple[str, Sequence[Finding], Sequence[Finding]]
 # takes a file's text and name
 FileEditor: TypeAlias = Callable[[str, str], EditResult]
+# takes a file's new text and name; returns findings that replace those of the editor's check, or None to keep them
+FileRechecker: TypeAlias = Callable[[str, str], Sequence[Finding] | None]
 
 # what `migrate` reports about the upgrade; these findings have no location
 _UPGRADE_ADVICE = ("default-changed", "upgrade-step")
@@ -138,20 +141,15 @@ def fix(
     options, excluded = Options(chart_version=since), {Path(path).resolve() for path in paths}
     plans = edit_deployments.plan_fixes(search.snapshots, files, options, excluded=excluded, unsafe_fixes=unsafe_fixes)
     results = [_apply_deployment_edits(snapshot, edits, output, only_diff=only_diff) for snapshot, edits in plans]
-    checker = DiscoveredFileChecker(search.snapshots)
+    checker = PinnedFileChecker(search.snapshots, context, {*paths} - {*files})
 
     def edit(text: str, name: str) -> EditResult:
-        new_text, fixed, remaining = _fix_in_context(
-            fixes.fix_values_text, context, text, name, unsafe_fixes=unsafe_fixes
-        )
-        if name in files or name not in paths or context.has_known_layers(name) or not has_errors(remaining):
+        version = None if since else checker.find_likely_version(text, name)
+        fix_text = partial(fixes.fix_values_text, likely_version=version)
+        new_text, fixed, remaining = _fix_in_context(fix_text, context, text, name, unsafe_fixes=unsafe_fixes)
+        if not checker.is_undeclared(name) or not (version or has_errors(remaining)):
             return new_text, fixed, remaining
-        # report a discovered file as `check` does
-        loaded = LoadedValues((source.read_text(new_text, name),))
-        with context.use_consul(new_text, name):
-            findings = checker.check(
-                name, loaded.sources, lambda pinned: pipeline.run_pipeline(loaded, pinned).findings, options
-            )
+        findings = checker.check_undeclared_file(new_text, name, options)
         return new_text, fixed, [*findings, *(finding for finding in remaining if finding.code == fixes.UNSAFE_FIX)]
 
     return _edit_files(paths, edit, output, only_diff=only_diff, alone=not others, earlier=results)
@@ -197,13 +195,20 @@ def migrate(
     if since is None and len(pinned) < len(paths):
         output.info("no chart version given (--from CHART_VERSION); keeping every value that some chart version needs")
 
+    checker = PinnedFileChecker(search.snapshots, context, {*paths} - {*files})
+
     def edit(text: str, name: str) -> EditResult:
         migrate_text = partial(
-            fixes.migrate_values_text, convert=bool(since), deployments=context.list_deployments(name)
+            fixes.migrate_values_text,
+            likely_version=None if since else checker.find_likely_version(text, name),
+            convert=bool(since),
+            deployments=context.list_deployments(name),
         )
         return _fix_in_context(migrate_text, context, text, name, unsafe_fixes=unsafe_fixes)
 
-    return _edit_files(paths, edit, output, only_diff=only_diff, alone=not others)
+    # without --from, the values stay on their pinned chart version
+    recheck = None if since or others else checker.check_against_pin
+    return _edit_files(paths, edit, output, only_diff=only_diff, alone=not others, recheck=recheck)
 
 
 @command()
@@ -262,7 +267,8 @@ def suggest_fix(findings: Sequence[Finding], snapshots: Sequence[Snapshot] = ())
     paths = sorted(
         {file for file, _, _ in fixable if Path(file).is_file() and not classify.is_chart_defaults_file(Path(file))}
     )
-    context = EditContext(paths, (), _read_build_file_or_defaults(Output(quiet=True)))
+    build_file, checker = _read_build_file_or_defaults(Output(quiet=True)), DiscoveredFileChecker(snapshots)
+    context = EditContext(paths, (), build_file, find_script_version=checker.find_script_version)
     edit = partial(_fix_in_context, fixes.fix_values_text, context, unsafe_fixes=False)
     corrected = [finding.spans[0].source for finding in edit_deployments.list_fixable_findings(snapshots, paths)]
     for file in paths:
@@ -279,7 +285,10 @@ def _create_context(
     paths: Sequence[str], others: Sequence[str], since: str | None, search: DeploymentSearch, output: Output
 ) -> EditContext:
     build_file = _read_build_file_or_defaults(output)
-    return EditContext(paths, others, build_file, since, search.deployments, search_repository=True)
+    find_version = DiscoveredFileChecker(search.snapshots).find_script_version
+    return EditContext(
+        paths, others, build_file, since, search.deployments, search_repository=True, find_script_version=find_version
+    )
 
 
 def _read_build_file_or_defaults(output: Output) -> BuildFile:
@@ -364,6 +373,7 @@ def _edit_files(
     only_diff: bool,
     alone: bool,
     earlier: Sequence[DeploymentEdits] = (),
+    recheck: FileRechecker | None = None,
 ) -> int:
     """Edit files, print the changes and the remaining findings, and return the exit code.
 
@@ -374,7 +384,7 @@ def _edit_files(
     all_remaining = [finding for edits in earlier for finding in edits.remaining if finding.code != fixes.UNSAFE_FIX]
     for file in paths:
         try:
-            fixed, remaining = _edit_file(file, edit, output, only_diff=only_diff, alone=alone)
+            fixed, remaining = _edit_file(file, edit, output, only_diff=only_diff, alone=alone, recheck=recheck)
         except Rejected as rejected:
             unreadable += rejected.diagnostics
             continue
@@ -411,7 +421,7 @@ def _describe_applied_fix(finding: Finding) -> str:
 
 
 def _edit_file(
-    file: str, edit: FileEditor, output: Output, *, only_diff: bool, alone: bool
+    file: str, edit: FileEditor, output: Output, *, only_diff: bool, alone: bool, recheck: FileRechecker | None
 ) -> tuple[Sequence[Finding], Sequence[Finding]]:
     """Edit a file and print the diff, or the new text for standard input. Return the fixed and remaining findings.
 
@@ -425,6 +435,10 @@ def _edit_file(
         )
         return (), ()
     after, fixed, remaining = _edit_text(before, file, edit, output.info, alone=alone)
+    if recheck and not is_stdin and (findings := recheck(after, file)) is not None:
+        notes = [finding for finding in remaining if finding.code in (fixes.UNSAFE_FIX, *_UPGRADE_ADVICE)]
+        # the upgrade steps take the place of the finding that suggests `migrate`
+        remaining = [*(finding for finding in findings if finding.code != "chart-outdated"), *notes]
     if is_stdin and not only_diff:
         output.write(after)
     else:

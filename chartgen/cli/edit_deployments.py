@@ -6,6 +6,7 @@ from pathlib import Path
 
 from chartgen.cli.deployment_search import DeploymentSearch
 from chartgen.cli.output import Output
+from chartgen.compiler.deployments import merge_outdated_charts
 from chartgen.compiler.options import Options
 from chartgen.discovery import declarations
 from chartgen.discovery.deployment import Deployment
@@ -67,7 +68,8 @@ def plan_fixes(
                 **_find_files_with_unsafe_encoding(snapshot, files),
             }
             fixer = DeploymentFixer(files, options, read_only)
-            yield snapshot, fixer.fix_all(snapshot.narrow(files), unsafe_fixes=unsafe_fixes)
+            edits = fixer.fix_all(snapshot.narrow(files), unsafe_fixes=unsafe_fixes)
+            yield snapshot, edits._replace(remaining=merge_outdated_charts(edits.remaining))
 
 
 def _find_files_with_unsafe_encoding(snapshot: Snapshot, files: Collection[str]) -> Mapping[str, str]:

@@ -18,6 +18,8 @@ from chartgen.discovery.deployment import Deployment
 from chartgen.findings import Finding, Rejected
 from chartgen.report.deployments import describe_deployment
 from chartgen.schema import consul_versions
+from chartgen.schema.chart_pin import resolve_pin
+from chartgen.schema.version_ranges import filter_versions, is_version_range
 from chartgen.values.user_text import replace_nonprintable
 from chartgen.values.writing import write_file
 
@@ -37,9 +39,11 @@ def convert_deployment(path: str, values_file: Path, selector: str | None, chart
         for other in search.snapshots[0].discovery.deployments
         if other is not deployment and other.span[:2] == deployment.span[:2]
     ]
+    notes = []
     if chart_version is not None:
         # `helm list` shows consul-1.8.3
         version = chart_version.removeprefix("consul-")
+        notes = _describe_overridden_pin(deployment, version)
         deployment = replace(deployment, chart_version=version, chart_version_span=None)
     plan = plan_adoption(deployment)
     build_file = values_file.with_name(project.FILE)
@@ -58,8 +62,27 @@ def convert_deployment(path: str, values_file: Path, selector: str | None, chart
     for file, text in texts.items():
         write_file(file, text.encode())
     summary = f"wrote {values_file} and {build_file} from {deployment.name}, for Consul {plan.consul}"
-    lines = [summary, "", *instructions.format_instructions(plan, values_file, siblings).splitlines()]
+    lines = [summary, "", *notes, *instructions.format_instructions(plan, values_file, siblings).splitlines()]
     Output().write("".join(f"{replace_nonprintable(line)}\n" for line in lines))
+
+
+def _describe_overridden_pin(deployment: Deployment, version: str) -> list[str]:
+    """Return the lines of a warning if the deployment's pin does not allow `version`."""
+    pinned = deployment.chart_version
+    if (
+        pinned is None
+        or pinned == version
+        or not is_version_range(pinned)
+        or filter_versions(pinned, [resolve_pin(version).version])
+    ):
+        return []
+    span = deployment.chart_version_span or deployment.span
+    return [
+        f"warning: {span.source}:{span.line} pins chart {pinned}, but the steps below assume chart {version}.",
+        f"If the release runs chart {pinned}, upgrade it with the official chart first. For the upgrade path, run:",
+        f"  chartgen check {shlex.quote(deployment.span.source)}",
+        "",
+    ]
 
 
 def _choose_deployment(deployments: Sequence[Deployment], selector: str | None) -> Deployment:

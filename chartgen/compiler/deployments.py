@@ -10,8 +10,8 @@ from chartgen.compiler.official.relevance import is_about_image_version
 from chartgen.compiler.options import Options
 from chartgen.discovery.deployment import Deployment, Layer, Unknown
 from chartgen.discovery.layers import build_unknown_layer
-from chartgen.findings import Finding, Span, format_path
-from chartgen.findings.caveats import adapt_caveat_to_deployment
+from chartgen.findings import Finding, Hint, Span, format_path
+from chartgen.findings.caveats import adapt_caveat_to_deployment, warn_of_activation
 from chartgen.schema.chart_pin import resolve_pin
 from chartgen.secrets.findings import redact_findings
 from chartgen.secrets.search import Secret
@@ -46,8 +46,8 @@ def check_deployment(deployment: Deployment, options: Options) -> DeploymentResu
 def _adapt_to_deployment(finding: Finding) -> Finding:
     """Replace the advice that applies only to a file on the command line."""
     if finding.code == "values-of-a-parent-chart":
-        key = format_path(finding.path)
-        return replace(finding, hint=f"the Consul chart ignores {key}; move the values under it to the top level")
+        hint = Hint(f"the Consul chart ignores {format_path(finding.path)}; move the values under it to the top level")
+        finding = replace(finding, hint=warn_of_activation(hint))
     return adapt_caveat_to_deployment(finding)
 
 

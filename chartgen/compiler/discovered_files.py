@@ -4,6 +4,8 @@ Nothing states that such a file is complete or which chart version it is for, so
 a warning.
 """
 
+import re
+import shlex
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 
@@ -35,17 +37,25 @@ def check_with_pins(
     """
     if stated := _select_distinct_versions(own_pins):
         pin, findings = _find_best_fit(check, stated)
-        findings = [_attribute_to_pin(finding, pin) for finding in findings]
+        findings = [_point_migrate_at_file(_attribute_to_pin(finding, pin), name, pin) for finding in findings]
     elif _count_mismatches(findings := check(None)) and (own_pins or other_pins):
-        if likely := _select_distinct_versions(other_pins):
-            pin, pinned_findings = _find_best_fit(check, likely)
-            if _count_mismatches(pinned_findings) < _count_mismatches(findings):
-                findings = [*_mark_as_assumed(name, pin, pinned_findings)]
+        if better := find_better_fit(check, findings, other_pins):
+            findings = [*_mark_as_assumed(name, *better)]
         findings = _downgrade_errors(findings, _is_about_chart_version, "the file's chart version is unknown")
     if own_pins and all(pin.has_layers for pin in own_pins):
         location = f"{own_pins[0].span.source}:{own_pins[0].span.line}"
         findings = _downgrade_errors(findings, _is_about_combination, f"{location} passes other values too")
     return findings
+
+
+def find_better_fit(
+    check: FileChecker, findings: Sequence[Finding], pins: Sequence[VersionPin]
+) -> tuple[VersionPin, list[Finding]] | None:
+    """Return the pin that fits a file best, and its findings, if they have fewer mismatches than `findings`."""
+    if not (mismatches := _count_mismatches(findings)) or not (likely := _select_distinct_versions(pins)):
+        return None
+    pin, pinned_findings = _find_best_fit(check, likely)
+    return (pin, pinned_findings) if _count_mismatches(pinned_findings) < mismatches else None
 
 
 def excuse_placeholders(name: str, findings: Sequence[Finding], sources: Sequence[Source]) -> list[Finding]:
@@ -104,6 +114,14 @@ def _count_mismatches(findings: Sequence[Finding]) -> int:
 def _attribute_to_pin(finding: Finding, pin: VersionPin) -> Finding:
     """Make a finding that mentions the pinned version say where it is pinned."""
     return replace(finding, message=finding.message.replace("; you pin ", f"; {pin.span.source}:{pin.span.line} pins "))
+
+
+def _point_migrate_at_file(finding: Finding, name: str, pin: VersionPin) -> Finding:
+    """Make the suggested `migrate` command read the values file, because it cannot read the script with the pin."""
+    if finding.code != "chart-outdated":
+        return finding
+    command = f"chartgen migrate --from {resolve_pin(pin.version or '').version} --diff {shlex.quote(name)}"
+    return replace(finding, hint=re.sub(r"chartgen migrate [^`]*", lambda _: command, finding.hint))
 
 
 def _mark_as_assumed(name: str, pin: VersionPin, findings: Iterable[Finding]) -> Iterable[Finding]:

@@ -13,6 +13,7 @@ from chartgen.discovery.compiled_charts import is_compiled_by_chartgen
 from chartgen.findings import Rejected
 from chartgen.kubernetes.accessors import get_map
 from chartgen.mesh.context import Installation
+from chartgen.schema.consul_versions import parse_version_number
 from chartgen.target import Target, TargetCandidate, TargetOrigin, resolve_target
 from chartgen.values import source, tree
 from chartgen.values.findings import reject
@@ -68,9 +69,13 @@ def intersect_installations(installations: Sequence[Installation]) -> Installati
     """Return what is known if manifests belong to any one of these installations: the values on which all agree."""
     first, *others = installations
     target = first.target
+    is_supported = all(installation.is_supported for installation in installations)
     if any(other.target.consul != target.consul or not other.target.is_known("consul") for other in others):
         target = resolve_target()
-    is_supported = all(installation.is_supported for installation in installations)
+        if not is_supported:
+            # an old chart is closer to the oldest of these versions than to the default
+            oldest = min((installation.target.consul for installation in installations), key=parse_version_number)
+            target = replace(target, consul=oldest)
     if any(installation.effective is None for installation in installations):
         return Installation(target=target, is_supported=is_supported)
     unknown_paths = {path for installation in installations for path in installation.unknown_paths}

@@ -28,7 +28,7 @@ READERS: tuple[Reader, ...] = (
     Reader("gitops.flux", YAML_SUFFIXES, ("HelmRelease",)),
     # an app of apps has its Applications in a chart's templates, which the repository does not list
     Reader("gitops.argocd", YAML_SUFFIXES, ("argoproj.io/", "apiVersion: v2")),
-    Reader("gitops.helmfile", (*YAML_SUFFIXES, ".gotmpl"), ("releases:",)),
+    Reader("gitops.helmfile", (*YAML_SUFFIXES, ".gotmpl"), ("releases:", "helmfiles:")),
     Reader("gitops.kustomize", (*YAML_SUFFIXES, "Kustomization"), ("helmChart", "HelmChartInflationGenerator")),
     Reader("gitops.k3s", YAML_SUFFIXES, ("helm.cattle.io/",)),
     Reader("umbrella", ("Chart.yaml",)),
@@ -69,13 +69,21 @@ def _run_readers(repository: Repository) -> Iterator[Discovery]:
 
 
 def _is_installed_by_other_deployment(deployment: Deployment, deployments: list[Deployment]) -> bool:
-    """Return whether a deployment is an umbrella or vendored chart that another deployment already installs."""
+    """Return whether a deployment is an umbrella or vendored chart that another deployment already installs.
+
+    An umbrella chart's environment remains a deployment if no other deployment reads its values file.
+    """
     if deployment.tool not in ("umbrella", "vendored"):
         return False
     chart_files = {deployment.span.source, f"{get_directory(deployment.span.source)}/Chart.yaml"}
-    return any(
-        other.span.source != deployment.span.source and not other.files.isdisjoint(chart_files) for other in deployments
-    )
+    installed_files = {
+        name
+        for other in deployments
+        if other.span.source != deployment.span.source and not other.files.isdisjoint(chart_files)
+        for name in other.files
+    }
+    values_files = {layer.source.name for layer in deployment.layers if layer.source.data}
+    return bool(installed_files) and (deployment.tool == "vendored" or values_files <= installed_files)
 
 
 def _attach_files_and_source_lines(repository: Repository, deployment: Deployment) -> Deployment:

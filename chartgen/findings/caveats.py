@@ -6,7 +6,7 @@ from fnmatch import fnmatchcase
 
 from chartgen import bundle
 from chartgen.findings import Finding, KeyPath, format_path
-from chartgen.findings.hints import Edit, Hint
+from chartgen.findings.hints import REMOVED, Edit, Hint
 
 # keys that a running cluster must keep, or can change only in several steps
 _DISRUPTIVE_KEYS = (
@@ -34,6 +34,8 @@ _DISRUPTIVE_KEYS = (
 _DISRUPTIVE_WHEN_DISABLED = ("global.enabled", "server.enabled", "server.connect", "connectInject.enabled")
 # the last key of a name or an image
 _IDENTITY_KEY = re.compile(r"name|\w*[nN]ameOverride|\w+Prefix|consul\w*Namespace|image(?!Pull)\w*")
+# mistakes in a file's layout that make Helm skip a part of the file
+_IGNORED_TEXT_CODES = ("duplicate-key", "first-key-indented", "merge-after-key")
 _RUN_DIFF = "run `chartgen diff` first"
 _PODS_KEY = re.compile(r"(?<![\w.])pods\.[a-z<]")
 
@@ -51,6 +53,8 @@ def add_caveats(finding: Finding) -> Finding:
     # the fix for a vulnerability is a patch release of the same image
     if keys and finding.code != "known-hole" and "`chartgen diff`" not in hint:
         hint = warn_of_disruption(hint, keys[0])
+    if _activates_ignored_values(finding, hint):
+        hint = warn_of_activation(hint)
     return finding if hint == finding.hint else replace(finding, hint=hint)
 
 
@@ -62,12 +66,33 @@ def warn_of_disruption(hint: Hint, key: str) -> Hint:
     return _append_sentence(hint, f"Changing {key} can disrupt a running cluster; {_RUN_DIFF}")
 
 
+def warn_of_activation(hint: Hint) -> Hint:
+    """Return the hint with a warning that it activates values that Helm ignores, unless it already has a warning.
+
+    `add_caveats` detects most such hints. Call this function directly if the finding's code does not show the risk.
+    """
+    if "`chartgen diff`" in hint:
+        return hint
+    return _append_sentence(hint, f"Activating ignored values changes a running release; {_RUN_DIFF}")
+
+
 def adapt_caveat_to_deployment(finding: Finding) -> Finding:
     """Reword the disruption caveat for values in a deployment, whose files `chartgen diff` cannot read."""
     if not isinstance(finding.hint, Hint) or _RUN_DIFF not in finding.hint:
         return finding
     text = finding.hint.replace(_RUN_DIFF, "first run `chartgen diff` on the rendered manifests before and after")
     return replace(finding, hint=finding.hint.with_text(text))
+
+
+def _activates_ignored_values(finding: Finding, hint: Hint) -> bool:
+    """Return whether following a hint makes Helm read values that it ignores today."""
+    if finding.code in _IGNORED_TEXT_CODES:
+        return bool(hint)
+    # Helm passes unknown agent options on to Consul
+    if finding.code != "unknown-key" or "extraConfig" in finding.path[:-1]:
+        return False
+    sets_key = any(edit.value != REMOVED for edits in hint.alternatives for edit in edits)
+    return sets_key or bool(finding.meant) or hint.startswith("did you mean")
 
 
 def _is_disruptive(edit: Edit) -> bool:

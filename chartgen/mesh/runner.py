@@ -98,7 +98,9 @@ class _Run:
                 certain_paths &= {problem.path for problem in self._list_problems(check, object_)}
         for problem in problems:
             if problem.path not in certain_paths:
-                hint = f"{problem.hint}\nthis assumes Consul {target.consul}; for another version, pass --consul"
+                advice = "for another version, pass --consul"
+                advice = advice if self.installation.is_supported else "not verified for the pinned chart version"
+                hint = f"{problem.hint} (this assumes Consul {target.consul}; {advice})".lstrip()
                 problem = problem._replace(is_uncertain=True, hint=hint)
             yield _make_finding(check.code, self._choose_weight(check, object_, problem), object_, problem)
 

@@ -2,7 +2,7 @@
 
 import os
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from functools import cached_property
 from pathlib import Path
@@ -38,7 +38,8 @@ class EditContext:
 
     `others` are the release's other values files, if the user passed any. `since` is the deployed chart version, if the
     user passed it. `deployments` are the repository's deployments. With `search_repository`, a file whose layers are
-    unknown may override any values file in its repository, and not only its neighbors.
+    unknown may override any values file in its repository, and not only its neighbors. `find_script_version` returns the
+    chart version that a `helm install` command pins for a file.
     """
 
     def __init__(
@@ -50,7 +51,9 @@ class EditContext:
         deployments: Sequence[Deployment] = (),
         *,
         search_repository: bool = False,
+        find_script_version: Callable[[str], str | None] = lambda _: None,
     ) -> None:
+        self._find_script_version = find_script_version
         self._since, self._deployments = since, deployments
         self._others, self._finder, self._charts = others, TargetFinder(build_file), FileUserFinder()
         self._values_files: dict[str, ValuesFiles] = {}
@@ -63,6 +66,8 @@ class EditContext:
 
     def find_chart_version(self, file: str) -> str | None:
         """Return the oldest chart version that a file is deployed with, or None if that is unknown."""
+        if self._since is None and not self.has_known_layers(file):
+            return self._find_script_version(file)
         return deployment_values.find_pinned_version(self.list_deployments(file), Options(chart_version=self._since))
 
     def list_deployments(self, file: str) -> list[Deployment]:

@@ -48,6 +48,7 @@ def fix_values_text(
     others: Sequence[Source] | None = None,
     *,
     since: str | None = None,
+    likely_version: str | None = None,
     convert: bool = False,
     set_elsewhere: Collection[KeyPath] = (),
     releases: Sequence[ReleaseContext] = (),
@@ -60,7 +61,7 @@ def fix_values_text(
 
     A removed value also stays if an official chart from version `since` on needs it, or if it overrides a path in
     `set_elsewhere`. With `convert`, the removed values that chart `since` reads are converted for the current chart
-    anyway.
+    anyway. Keys stay if the chart `likely_version` has them, because `check` accepts them.
 
     A fix that is unsafe for one of the running `releases` is skipped, and reported as `unsafe-fix`.
 
@@ -92,7 +93,10 @@ def fix_values_text(
             and (not codes or candidate.code in codes)
             and not (
                 removed.is_removed_value_finding(candidate)
-                and removed.is_affected_by_other_files(candidate.path, set_elsewhere)
+                and (
+                    removed.is_affected_by_other_files(candidate.path, set_elsewhere)
+                    or (likely_version and removed.is_removed_key_in_chart_version(candidate.path, likely_version))
+                )
             )
         ]
 
@@ -200,6 +204,7 @@ def migrate_values_text(
     others: Sequence[Source] | None = None,
     *,
     since: str | None = None,
+    likely_version: str | None = None,
     convert: bool = True,
     set_elsewhere: Collection[KeyPath] = (),
     releases: Sequence[ReleaseContext] = (),
@@ -214,7 +219,14 @@ def migrate_values_text(
     """
     codes = {"removed-value", *(code for code in rules.index_rules() if code.startswith("removed-"))}
     new_text, resolved, remaining = fix_values_text(
-        text, name, codes, others, since=since, set_elsewhere=set_elsewhere, releases=releases
+        text,
+        name,
+        codes,
+        others,
+        since=since,
+        likely_version=likely_version,
+        set_elsewhere=set_elsewhere,
+        releases=releases,
     )
     if since is not None and convert:
         new_text, converted, remaining = fix_values_text(

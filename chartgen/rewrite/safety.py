@@ -4,6 +4,7 @@ Helm ignores a misspelled key, so correcting it changes the release. The change 
 """
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from contextlib import suppress
 from typing import Any, NamedTuple, TypeAlias
 
 from chartgen import diff, schema, values
@@ -53,7 +54,7 @@ def find_upgrade_risk(before: UserValues, after: UserValues, release: ReleaseCon
         return ""
     try:
         if risk := _assess_with_chart_defaults(old, new, changed, release):
-            return risk
+            return risk + _describe_assumed_servers(risk, old, new, changed, release)
     except Rejected as rejected:
         return f"{_UNDETERMINED}: {_list_errors(rejected)[0].message}"
     unset = [path for path in changed if not tree.has_path(old, path)]
@@ -64,6 +65,19 @@ def find_upgrade_risk(before: UserValues, after: UserValues, release: ReleaseCon
         except Rejected:
             # the release cannot be running with these values
             continue
+    return ""
+
+
+def _describe_assumed_servers(
+    risk: str, old: UserValues, new: UserValues, changed: Collection[KeyPath], release: ReleaseContext
+) -> str:
+    """Return a remark if a risk rests on the default number of servers, which depends on the unknown chart version."""
+    if release.since or tree.has_path(old, ("server", "replicas")):
+        return ""
+    three_servers = {"server": {"replicas": 3}}
+    with suppress(Rejected):
+        if risk != _assess_upgrade(_merge(three_servers, old), _merge(three_servers, new), changed, release.options):
+            return " (assuming one server; charts before 1.0 default to three, so pass --from with your chart version)"
     return ""
 
 

@@ -140,3 +140,4 @@ def test_nested_inline_values_are_told_to_move_up(check):
     entry = f"- name: consul\n  repo: {HASHICORP}\n  valuesInline:\n    consul:\n      server: {{replicas: 3}}\n"
     (error,) = [f for f in check({"kustomization.yaml": f"helmCharts:\n{entry}"}) if f["severity"] == "error"]
     assert error["code"] == "values-of-a-parent-chart" and "to the top level" in error["hint"]
+    assert "changes a running release; first run `chartgen diff` on the rendered manifests" in error["hint"]

@@ -62,3 +62,20 @@ def test_caveat_keeps_the_edits_of_the_hint() -> None:
     hint = add_caveats(Finding("unknown-key", "message", hint=original)).hint
     assert isinstance(hint, Hint)
     assert hint.alternatives == original.alternatives
+
+
+@pytest.mark.parametrize(
+    ("values", "code"),
+    [
+        ("conectInject: {default: true}", "unknown-key"),
+        ("server: {connectInject: {default: true}}", "unknown-key"),
+        ("server.priorityClassName: high", "unknown-key"),
+    ],
+)
+def test_hint_that_activates_ignored_values_points_to_diff(values: str, code: str) -> None:
+    assert find_hint(values, code).endswith("changes a running release; run `chartgen diff` first")
+
+
+@pytest.mark.parametrize("code", ["first-key-indented", "merge-after-key"])
+def test_hint_about_layout_points_to_diff(code: str) -> None:
+    assert add_caveats(Finding(code, "message")).hint.endswith("changes a running release; run `chartgen diff` first")

@@ -12,6 +12,7 @@ from chartgen import schema
 from chartgen.findings import Finding, Span
 from chartgen.values import source
 from tests.support.checked import check_sources
+from tests.support.hints import strip_caveat
 from tests.support.sampling import sample_size
 
 
@@ -41,7 +42,7 @@ def get_underlined_text(span: Span) -> str:
 )
 def test_finding_points_to_the_key_inside_the_string(written: str, shown: str) -> None:
     (one,) = (told for told in list_findings(f"server:\n  tolerations: {written}\n") if told.code == "unknown-key")
-    assert one.hint == "did you mean server.tolerations[0].effect?"
+    assert strip_caveat(one.hint) == "did you mean server.tolerations[0].effect?"
     assert get_underlined_text(one.spans[0]) == shown
 
 
@@ -79,7 +80,7 @@ def test_finding_in_a_flag_points_to_the_flag() -> None:
 
     flag = set_flag.parse_set_flag("set-json", 'server.tolerations="[{efect: NoSchedule}]"', {})
     (one, *_) = check_sources([flag]).findings
-    assert one.hint == "did you mean server.tolerations[0].effect?"
+    assert strip_caveat(one.hint) == "did you mean server.tolerations[0].effect?"
     assert one.spans[0].source.startswith("--set-json")
 
 

@@ -6,6 +6,7 @@ from typing import Any
 
 from chartgen import schema
 from chartgen.findings import Finding, Fix, Hint, KeyPath, flatten_findings, format_path, limit_findings, truncate_text
+from chartgen.findings.caveats import warn_of_activation
 from chartgen.findings.hints import remove
 from chartgen.schema import chart_versions, nodes, removed, suggest
 from chartgen.schema.chart_pin import ChartPin
@@ -191,7 +192,10 @@ def _report_key_of_other_version(path: KeyPath, versions: Sequence[str], pin: Ch
         hint: str = remove(path).with_text(f"upgrade the chart to {later[0]}, or remove the key, which has no effect")
         return Finding("key-not-in-chart", message, path=path, hint=hint)
     message = f"{format_path(path)} was removed after chart {versions[-1]}; {pinned}"
-    return Finding("removed-value", message, path=path, hint=describe_replacement(get_table_path(path), pin))
+    replacement, removal = describe_replacement(get_table_path(path), pin), removed.find_removal(get_table_path(path))
+    if removal and removal.to and pin.reads(removal.to):
+        replacement = warn_of_activation(replacement)
+    return Finding("removed-value", message, path=path, hint=replacement)
 
 
 def describe_replacement(key: KeyPath, pin: ChartPin) -> Hint:

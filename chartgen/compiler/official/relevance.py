@@ -14,7 +14,7 @@ from chartgen.findings.hints import REMOVED, Edit, combine_hints, remove, set_to
 from chartgen.rules import image_versions
 from chartgen.schema import chart_versions, nodes
 from chartgen.schema.chart_pin import ChartPin
-from chartgen.values import tree
+from chartgen.values import merging, tree
 
 # for older charts, only keys and types are checked
 FIRST_CHART_WITH_RULES = "0.33.0"
@@ -67,8 +67,17 @@ def select_relevant_findings(
             selected.append(_adapt_structure_finding(finding, pin))
         elif _is_relevant_to_pin(finding, user, pin):
             adapted = _adapt_image_finding(_drop_unusable_alternatives(finding, pin), user, pin)
-            selected.append(adapted if pin.is_compiled else _downgrade_to_warning(adapted, pin))
+            is_certain = pin.is_compiled or _is_invalid_quantity(finding, user, pin)
+            selected.append(adapted if is_certain else _downgrade_to_warning(adapted, pin))
     return selected
+
+
+def _is_invalid_quantity(finding: Finding, user: Mapping[str, Any], pin: ChartPin) -> bool:
+    """Return whether the pinned chart uses a malformed quantity, which Kubernetes rejects with any chart version."""
+    if finding.code != "bad-format" or "Kubernetes quantity" not in finding.expected or pin.resolution == "unknown":
+        return False
+    effective = merging.apply_defaults(user, chart_versions.get_default((), pin.version))
+    return bool(tree.get_value(user, finding.path)) and chart_versions.is_key_in_use(finding.path, effective)
 
 
 def _is_about_input(finding: Finding) -> bool:

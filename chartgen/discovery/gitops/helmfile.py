@@ -18,6 +18,7 @@ from chartgen.discovery.layers import build_unknown_layer, parse_assignment_laye
 from chartgen.discovery.repository import Repository
 from chartgen.discovery.segments import Segment
 from chartgen.discovery.yaml_nodes import YamlCursor, build_node_layers
+from chartgen.findings import Finding, Span
 
 _SUFFIXES = (".yaml", ".yml", ".gotmpl")
 
@@ -49,7 +50,20 @@ def read_deployments(repository: Repository) -> Discovery:
         if "consul" in document.text.text and "{{" not in (repository.read_text(name) or "")
         for finding in document.findings
     ]
+    findings += dict.fromkeys(finding for state in roots for finding in _report_remote_helmfiles(state))
     return collect_deployments(repository, releases, findings)
+
+
+def _report_remote_helmfiles(state: HelmfileState) -> Iterator[Finding]:
+    """Yield a note for each nested helmfile that is included by a URL that mentions Consul."""
+    for entry in state.collect_items("helmfiles"):
+        path = entry.get("path") if entry.entries else entry
+        if re.search(r"(?i)(?:://|^git::).*consul", path.text or ""):
+            # without the source line, because a URL may contain credentials
+            spans = (Span(path.span.source, path.span.line, path.span.column),)
+            message = "a remote helmfile was not read, so its releases and the values passed to it were not checked"
+            hint = "if that helmfile is in this repository, include it by its relative path"
+            yield Finding("file-skipped", message, spans=spans, hint=hint)
 
 
 def _is_helmfile(repository: Repository, name: str) -> bool:

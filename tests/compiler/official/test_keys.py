@@ -2,6 +2,7 @@
 
 import pytest
 
+from tests.support.hints import strip_caveat
 from tests.support.pinned import check_values
 
 
@@ -60,5 +61,5 @@ def test_plain_yaml_of_a_disabled_component_is_a_warning() -> None:
 def test_typo_is_corrected_only_to_a_key_of_that_version() -> None:
     (old_key,) = check_values("global: {imageEnvoi: envoy}", "0.49.8")
     (new_key,) = check_values("server: {logLevl: info}", "1.1.2")
-    assert old_key.hint == "did you mean global.imageEnvoy?"
+    assert strip_caveat(old_key.hint) == "did you mean global.imageEnvoy?"
     assert (new_key.fix, new_key.hint) == (None, "")
