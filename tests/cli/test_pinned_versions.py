@@ -87,10 +87,10 @@ def test_migrate_reports_findings_for_the_pinned_chart(run):
 
 
 def test_fix_states_when_it_assumes_one_server(run):
-    files = {"values.yaml": "connectInject: {enabled: true}\nserver:\n  replica: 3\n"}
+    files = {"values.yaml": "connectInject: {enabled: true}\nserver:\n  bootstrapExpec: 3\n"}
     assert "assuming one server" in run(files, "fix --diff .")[1]
     _, text = run({"up.sh": INSTALL.format("0.49.8")}, "fix --diff .")
-    assert "would fix: renamed server.replica" in text
+    assert "would fix: renamed server.bootstrapExpec" in text
 
 
 def test_fix_reports_an_outdated_chart_once(run):
