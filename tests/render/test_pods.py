@@ -12,6 +12,7 @@ from chartgen.values import source
 from tests.support import compiled, engine
 from tests.support.checked import check_sources
 from tests.support.commands import run_chartgen
+from tests.support.hints import strip_caveat
 from tests.support.paths import ROOT
 
 SETS = [*compiled.EXAMPLES, *compiled.SETS]
@@ -112,7 +113,7 @@ def test_unknown_key_is_reported(strict: bool) -> None:
     (one, *_) = check_sources(
         [source.read_mapping({"pods": {"defaults": {"nodSelector": {"a": "b"}}}}, "v")], strict=strict
     ).findings
-    assert (one.code, one.hint) == ("unknown-key", "did you mean pods.defaults.nodeSelector?")
+    assert (one.code, strip_caveat(one.hint)) == ("unknown-key", "did you mean pods.defaults.nodeSelector?")
 
 
 @pytest.mark.parametrize("scope", ["defaults", "server"])
