@@ -4,6 +4,8 @@ The exit code is 0 for success, 1 for findings, 2 for a usage error or a file th
 bug in chartgen, 130 after Ctrl-C and 143 after SIGTERM.
 """
 
+import atexit
+import contextlib
 import errno
 import gc
 import io
@@ -41,10 +43,20 @@ def main(arguments: Sequence[str] | None = None) -> NoReturn:
     gc.set_threshold(200_000)
     _configure_streams()
     signals.install_signal_handlers()
-    code = _run_command_line(sys.argv[1:] if arguments is None else list(arguments))
-    # the final garbage collection at exit skips frozen objects
-    gc.freeze()
-    sys.exit(code)
+    codes: list[int] = []
+    # registered first, so that it runs after the exit handlers of all libraries
+    atexit.register(_exit_without_freeing_objects, codes)
+    codes.append(_run_command_line(sys.argv[1:] if arguments is None else list(arguments)))
+    sys.exit(codes[0])
+
+
+def _exit_without_freeing_objects(codes: Sequence[int]) -> None:
+    """End the process before Python frees every object. `codes` has the exit code, if the command has finished."""
+    if codes:
+        with contextlib.suppress(OSError):
+            sys.stdout.flush()
+            sys.stderr.flush()
+        os._exit(codes[0])
 
 
 def _configure_streams() -> None:

@@ -1,6 +1,5 @@
 """Build reproducible chart archives: the same input produces the same bytes on any machine."""
 
-import io
 import tarfile
 from collections.abc import Mapping
 
@@ -11,14 +10,16 @@ _COMPRESSION_LEVEL = 4
 
 def pack_chart(name: str, files: Mapping[str, str]) -> bytes:
     """Pack the files of the chart `name` into the .tgz that Helm installs."""
-    buffer = io.BytesIO()
-    with tarfile.open(fileobj=buffer, mode="w", format=tarfile.USTAR_FORMAT) as tar:
-        for path, text in files.items():
-            content = text.encode()
-            member = tarfile.TarInfo(f"{name}/{path}")
-            member.size = len(content)
-            tar.addfile(member, io.BytesIO(content))
-    return compress_gzip(buffer.getvalue())
+    tar = bytearray()
+    for path, text in files.items():
+        content = text.encode()
+        member = tarfile.TarInfo(f"{name}/{path}")
+        member.size = len(content)
+        tar += member.tobuf(tarfile.USTAR_FORMAT) + content + bytes(-len(content) % tarfile.BLOCKSIZE)
+    # an archive ends with two empty blocks, and is padded to whole records
+    tar += bytes(2 * tarfile.BLOCKSIZE)
+    tar += bytes(-len(tar) % tarfile.RECORDSIZE)
+    return compress_gzip(bytes(tar))
 
 
 def compress_gzip(data: bytes) -> bytes:

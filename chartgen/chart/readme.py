@@ -88,11 +88,10 @@ def _format_install_values_section(values: Mapping[str, Any], install_values: Se
 
 def _iter_overrides(node: Any, default: Any, path: tuple[str, ...]) -> Iterator[tuple[str, str]]:
     """Yield the dotted path and the redacted, shortened form of each value that differs from its default."""
-    if node is default:
-        return
     if isinstance(node, dict) and node and isinstance(default, dict):
         for key, item in node.items():
-            yield from _iter_overrides(item, default.get(key), (*path, key))
+            if item is not default.get(key):
+                yield from _iter_overrides(item, default.get(key), (*path, key))
     # Helm drops nulls from a chart's own values
     elif drop_nulls(node) != drop_nulls(default):
         yield format_path(path), scalar.format_truncated_json(redact_for_publishing(node, path))

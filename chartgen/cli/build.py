@@ -13,7 +13,6 @@ from chartgen.chart import Chart, index
 from chartgen.chart.index import Entry
 from chartgen.chart.requirements.text import summarize_requirements
 from chartgen.cli import options as common
-from chartgen.cli.build_file import is_on_command_line, resolve_charts
 from chartgen.cli.chart_options import ChartSelection, chart_options, is_project_run
 from chartgen.cli.command import command
 from chartgen.cli.exit_codes import FINDINGS, SUCCESS, get_exit_code
@@ -254,8 +253,9 @@ def _build_charts(
     """Build the selected charts of chartgen.yaml, or only compare them with --check, and return the exit code."""
     if requested.baseline is not None:
         raise click.UsageError(f"--baseline requires -f. In {FILE}, set the `baseline` key of each chart instead.")
-    # imported lazily: a single-chart build does not need it
+    # imported lazily: a single-chart build does not need them
     from chartgen.cli import charts
+    from chartgen.cli.build_file import is_on_command_line, resolve_charts
 
     if is_on_command_line("name"):
         raise click.UsageError(f"--name requires -f or --set. To select a chart from {FILE}, use --chart.")

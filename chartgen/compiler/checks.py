@@ -17,13 +17,14 @@ from chartgen.findings import (
     format_path,
     limit_findings,
 )
+from chartgen.findings.kinds import KEY_SUBJECTS
 from chartgen.kubernetes import kube_version
 from chartgen.rules import disabled_features, plain_secrets, string_coercion
-from chartgen.schema import removed, templated
+from chartgen.schema import templated
 from chartgen.schema.facts import Facts
 from chartgen.secrets.findings import redact_findings
 from chartgen.transforms import Transforms
-from chartgen.validation import embedded, install_time, schema_errors, unexpanded_variables, validator
+from chartgen.validation import embedded, install_time, unexpanded_variables, validator
 from chartgen.values import MergedValues, tree
 from chartgen.values.access_tracking import Section, paths_overlap
 from chartgen.values.inputs import LoadedValues
@@ -149,7 +150,7 @@ def run_rules(checked: CheckResult) -> CheckResult:
         rule_results = rules.run_all_rules(facts.values, facts, checked.expanded.sources)
         checked = checked._replace(reads=rule_results.reads, blocking_paths=rule_results.invalid_paths)
         findings = [
-            *_deduplicate_findings(findings, rule_results.findings),
+            *(_deduplicate_findings(findings, rule_results.findings) if findings else rule_results.findings),
             *report_skipped_rules(rule_results.invalid_paths, findings),
             *string_coercion.check_string_coercion(user, sources),
         ]
@@ -158,12 +159,13 @@ def run_rules(checked: CheckResult) -> CheckResult:
         )
         reported = {finding.path for finding in findings if finding.code == "token-in-extra-config"}
         findings += limit_findings(plain_secrets.check_values_for_secrets(checked.expanded, reported))
+    if findings:
+        # imported lazily: valid values have no findings
+        from chartgen.schema import removed
+
+        findings = removed.summarize_removed_values(findings, sources)
     return checked._replace(
-        findings=checked.filter_findings(
-            unexpanded_variables.summarize_unexpanded_variables(
-                removed.summarize_removed_values(findings, sources), user
-            )
-        )
+        findings=checked.filter_findings(unexpanded_variables.summarize_unexpanded_variables(findings, user))
     )
 
 
@@ -220,7 +222,7 @@ def _find_intended_paths(finding: Finding, user: Mapping[str, Any]) -> list[KeyP
 
     For a misspelled or misplaced key, these are the paths that the user meant to set.
     """
-    if finding.about not in schema_errors.KEY_SUBJECTS:
+    if finding.about not in KEY_SUBJECTS:
         return [finding.path]
     subtree, known = tree.get_value(user, finding.path), schema.index_defaults()
     # an empty section sets no values
@@ -246,6 +248,9 @@ def _deduplicate_findings(findings: Sequence[Finding], rule_findings: Sequence[F
     A key that a rule also rejects by name gets the rule's code and severity. If the schema and a rule both have an
     expectation for the same value, the rule contributes only its severity.
     """
+    # imported lazily: valid values have no findings
+    from chartgen.schema import removed
+
     expectations = {finding.path: finding for finding in rule_findings if finding.expected}
     duplicate_paths = {
         finding.path for finding in findings if finding.about in SCHEMA_SUBJECTS and finding.path in expectations
@@ -261,7 +266,7 @@ def _deduplicate_findings(findings: Sequence[Finding], rule_findings: Sequence[F
     reported = set()
     for finding in findings:
         removed_path = next((path for path in removed_keys if finding.path[: len(path)] == path), None)
-        if removed_path is None or finding.about not in schema_errors.KEY_SUBJECTS:
+        if removed_path is None or finding.about not in KEY_SUBJECTS:
             yield finding
         elif removed_path not in reported:
             reported.add(removed_path)

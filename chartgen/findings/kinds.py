@@ -26,7 +26,8 @@ About = Literal[
     "setup", "whole text", "text", "other file", "key", "entry", "type", "value", "no effect", "object", "chart",
     "cluster",
 ]  # fmt: skip
-
+# findings about a key, or about everything below it; all others are about a value
+KEY_SUBJECTS = ("other file", "key", "entry")
 
 _STRICT_SEVERITIES: dict[str, Severity] = {"refused": "error", "harmful": "error", "unwise": "warning", "note": "note"}
 _LENIENT_SEVERITIES: dict[str, Severity] = {**_STRICT_SEVERITIES, "harmful": "warning"}

@@ -9,7 +9,7 @@ from chartgen.findings import KeyPath
 def iter_list_items(node: Any, *keys: str) -> Iterator[tuple[KeyPath, Any]]:
     """Yield (path, item) for each item of the list at `keys`; yield nothing if there is no list."""
     for key in keys:
-        node = as_map(node).get(key)
+        node = node.get(key) if isinstance(node, dict) else None
     if isinstance(node, list):
         for index, item in enumerate(node):
             yield (*keys, index), item
@@ -22,4 +22,5 @@ def as_map(node: Any) -> Mapping[str, Any]:
 
 def get_map(node: Any, key: str) -> Mapping[str, Any]:
     """Return the map at `key`, or an empty map."""
-    return as_map(as_map(node).get(key))
+    value = node.get(key) if isinstance(node, dict) else None
+    return value if isinstance(value, dict) else {}

@@ -95,7 +95,7 @@ def _check_struct_fields(
     node: dict[str, Any], fields: Mapping[str, str], name: str, path: KeyPath, version: Version
 ) -> Iterator[ObjectFinding]:
     """Validate a map against the fields and constraints of the Kubernetes type `name`."""
-    constraints = types.get_constraints(name)
+    constraints, constrained_fields = types.get_constraints(name), types.list_constrained_fields(name)
     for key in constraints.required:
         if node.get(key) in (None, "", [], {}):
             yield ObjectFinding(
@@ -103,10 +103,11 @@ def _check_struct_fields(
             )
     for key, value in node.items():
         if key in fields:
-            # most fields are strings
+            # most fields are strings, and have no constraints
             if not isinstance(value, str) or fields[key] != "string":
                 yield from _check_typed_value(value, fields[key], (*path, key), version)
-            yield from _check_field_constraints(key, value, constraints, (*path, key), version)
+            if key in constrained_fields:
+                yield from _check_field_constraints(key, value, constraints, (*path, key), version)
         elif not has_placeholder(key):
             suggestion = suggest.find_closest_name(str(key), [*fields])
             if path:
@@ -130,9 +131,11 @@ def _check_field_constraints(
             yield ObjectFinding(path, f"unsupported {key}: {value}", f"one of {', '.join(choices)}")
     elif isinstance(value, dict):
         key_format, value_format = types.get_entry_formats(key)
-        for name, text in value.items() if key_format or value_format else ():
-            yield from _check_format(name, key_format, (*path, name))
-            yield from _check_format(text, value_format, (*path, name))
+        for name, text in value.items():
+            if key_format:
+                yield from _check_format(name, key_format, (*path, name))
+            if value_format:
+                yield from _check_format(text, value_format, (*path, name))
     elif isinstance(value, int) and not isinstance(value, bool):
         minimum, maximum = constraints.numbers.get(key) or NUMBER_RANGES.get(key) or (value, value)
         if not minimum <= value <= maximum:
@@ -149,9 +152,9 @@ def _check_field_constraints(
         yield ObjectFinding(path, message, f"no {key}", code="dropped-by-kubernetes")
 
 
-def _check_format(value: Any, check: FormatCheck | None, path: KeyPath) -> Iterator[ObjectFinding]:
+def _check_format(value: Any, check: FormatCheck, path: KeyPath) -> Iterator[ObjectFinding]:
     """Validate the format of a string, or of each string in a list. An empty string counts as unset."""
-    if check is None or has_placeholder(value):
+    if has_placeholder(value):
         return
     if isinstance(value, list):
         for index, item in enumerate(value):

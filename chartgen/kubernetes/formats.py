@@ -9,7 +9,6 @@ import math
 import re
 from collections.abc import Callable
 from contextlib import suppress
-from decimal import Decimal
 from functools import lru_cache
 from typing import Any
 
@@ -24,10 +23,8 @@ _CACHE_SIZE = 1000
 _LABEL = r"[a-z0-9]([-a-z0-9]*[a-z0-9])?"
 _NAME_PART = r"([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]"
 _QUANTITY = r"([+-]?)([0-9]{1,99}(?:\.[0-9]{0,99})?|\.[0-9]{1,99})([numkMGTPE]?|[KMGTPE]i|[eE][+-]?[0-9]{1,3})"
-_FACTORS = {
-    **{prefix: f"1e{3 * power}" for power, prefix in enumerate(["n", "u", "m", "", *"kMGTPE"], -3)},
-    **{f"{prefix}i": str(1024**power) for power, prefix in enumerate("KMGTPE", 1)},
-}
+_EXPONENTS = {prefix: f"e{3 * power}" for power, prefix in enumerate(["n", "u", "m", "", *"kMGTPE"], -3)}
+_BINARY_FACTORS = {f"{prefix}i": float(1024**power) for power, prefix in enumerate("KMGTPE", 1)}
 
 
 def has_placeholder(value: Any) -> bool:
@@ -173,5 +170,7 @@ def parse_quantity(quantity: Any) -> float | None:
     if match is None:
         return None
     sign, number, suffix = match.groups()
-    # multiply exactly and round once, so that equal quantities such as 700m and 0.7 give the same float
-    return float(Decimal(f"{sign}{number}") * Decimal(_FACTORS.get(suffix) or f"1{suffix}"))
+    # round only once, so that equal quantities such as 700m and 0.7 give the same float; a power of 2 scales exactly
+    if suffix in _BINARY_FACTORS:
+        return float(sign + number) * _BINARY_FACTORS[suffix]
+    return float(sign + number + _EXPONENTS.get(suffix, suffix))

@@ -45,6 +45,14 @@ def get_constraints(name: str) -> TypeConstraints:
 
 
 @cache
+def list_constrained_fields(name: str) -> frozenset[str]:
+    """Return the names of the fields whose values may have a constraint in a type, such as `Container`."""
+    own = get_constraints(name)
+    tables = (own.formats, own.numbers, own.choices, own.since, own.dropped_before)
+    return frozenset().union(*tables, NUMBER_RANGES, CHOICES, _TABLE["user_keys"])
+
+
+@cache
 def get_entry_formats(field: str) -> tuple[FormatCheck | None, FormatCheck | None]:
     """Return the key and value formats of a map with user-defined keys; None accepts any string."""
     keys, values = (getattr(formats, name) if name else None for name in _TABLE["user_keys"].get(field, (None, None)))

@@ -1,16 +1,18 @@
 """Report NetworkPolicies that block a port required by Consul."""
 
 from collections.abc import Iterator, Sequence
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from chartgen.findings import Finding
 from chartgen.kubernetes.accessors import get_map
 from chartgen.manifests import origin, reference_extraction
 from chartgen.manifests.reference_extraction import PodSummary, get_namespace, mask_placeholders
-from chartgen.network.workloads import Listener, Workload
 from chartgen.render.document import Document
 from chartgen.values import MergedValues
 from chartgen.values.placeholders import PLACEHOLDER
+
+if TYPE_CHECKING:
+    from chartgen.network.workloads import Listener, Workload
 
 
 def check_network_policies(documents: Sequence[Document]) -> Iterator[Finding]:
@@ -21,6 +23,9 @@ def check_network_policies(documents: Sequence[Document]) -> Iterator[Finding]:
     policies = [document for document in documents if document.kind == "NetworkPolicy" and _is_ingress_policy(document)]
     if not any(document.field_spans or document.changed_fields for document in policies):
         return
+    # imported lazily: few charts have such a policy
+    from chartgen.network.workloads import Workload
+
     for document in documents:
         pod = reference_extraction.summarize_pod(document)
         if pod is None:
@@ -46,7 +51,7 @@ def _is_ingress_policy(policy: Document) -> bool:
     return "Ingress" in (get_map(policy.data, "spec").get("policyTypes") or ["Ingress"])
 
 
-def _list_required_listeners(workload: Workload) -> list[Listener]:
+def _list_required_listeners(workload: "Workload") -> "list[Listener]":
     """Return the ports that Consul requires of a workload. If there is an HTTPS port, components do not use HTTP."""
     unused = "http" if workload.select_listeners("https") else ""
     return [listener for listener in workload.listeners if listener.blocked and listener.name != unused]
@@ -75,7 +80,7 @@ def _is_label_match(label: Any, operator: str, values: Sequence[Any]) -> bool:
     return is_listed if operator == "In" else label not in values
 
 
-def _is_port_allowed(policy: Document, listener: Listener) -> bool:
+def _is_port_allowed(policy: Document, listener: "Listener") -> bool:
     """Return whether a policy allows traffic to a port from at least one source."""
     number, protocol = listener.number, listener.protocol
     for rule in get_map(policy.data, "spec").get("ingress") or ():

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import lru_cache
 from typing import Any, NamedTuple, TypeAlias
 
 from chartgen.kubernetes.pod_template import find_pod_template_path
@@ -64,6 +65,8 @@ def find_object_references(document: Document) -> Iterator[ObjectReference]:
             yield ObjectReference(target["kind"], target["name"])
 
 
+# cached, because the charts of a fleet share most objects
+@lru_cache(2000)
 def summarize_pod(document: Document) -> PodSummary | None:
     """Summarize the pod template of an object; return None if the object creates no pods."""
     # pre-rendered documents are CRDs, which create no pods and are slow to parse

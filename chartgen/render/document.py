@@ -138,11 +138,7 @@ def get_install_order(data: Mapping[str, Any], *, upgrade: bool = False) -> tupl
 def drop_nulls(value: Any) -> Any:
     """Return `value` without null-valued keys, recursively, because Kubernetes treats them as missing."""
     if isinstance(value, dict):
-        return {
-            key: drop_nulls(item) if isinstance(item, (dict, list)) else item
-            for key, item in value.items()
-            if item is not None
-        }
+        return {key: item if type(item) is str else drop_nulls(item) for key, item in value.items() if item is not None}
     return [drop_nulls(item) for item in value] if isinstance(value, list) else value
 
 
@@ -210,7 +206,8 @@ def resolve_placeholders(data: Any, evaluate: ExpressionEvaluator) -> Any:
         entries: dict[Any, Any] = {}
         for key, item in data.items():
             if not isinstance(key, str) or PLACEHOLDER_START not in key:
-                entries[key] = resolve_placeholders(item, evaluate)
+                is_literal = isinstance(item, str) and PLACEHOLDER_START not in item
+                entries[key] = item if is_literal else resolve_placeholders(item, evaluate)
             elif is_entries_placeholder(key):
                 entries.update(evaluate(placeholders.decode_placeholder(key)) or {})
             else:

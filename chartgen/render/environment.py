@@ -1,14 +1,12 @@
 """The Jinja environments. Expressions are output as safe YAML scalars, and `a.b` reads the key `b`."""
 
-import re
-from collections.abc import Mapping
+import operator
+from collections.abc import Iterator, Mapping
 from functools import cache
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import jinja2
 from jinja2.compiler import CodeGenerator, Frame
-from jinja2.ext import Extension
-from jinja2.ext import do as do_extension
 
 from chartgen.render import compiled_templates, components, scalar
 from chartgen.render.filters import FILTERS, concatenate_strings
@@ -17,16 +15,19 @@ from chartgen.schema import bundled_paths
 from chartgen.values import helm_scalar, placeholders
 from chartgen.values.access_tracking import Section
 
+if TYPE_CHECKING:
+    from jinja2.ext import Extension
+
 # the dict methods that templates use
 _METHODS = frozenset(("get", "items", "keys", "values", "update", "pop"))
-_STANDALONE_EXPRESSION = re.compile(r"^( +)\{\{ ((?:(?!\}\}).)+?) \}\}$", re.MULTILINE | re.DOTALL)
 
 
 class _OperatorCodeGenerator(CodeGenerator):
     """A code generator that compiles `or`, inline `if` and `~` to calls of environment functions.
 
     Those functions can also accept install-time values. `~` concatenates as Helm does: `true` instead of "True", and ""
-    for null.
+    for null. The code omits two features of Jinja that no template uses: HTML escaping, and passing the context to
+    functions.
     """
 
     def _output_child_to_const(self, node: jinja2.nodes.Expr, frame: Frame, finalize: Any) -> str:
@@ -34,6 +35,18 @@ class _OperatorCodeGenerator(CodeGenerator):
             return super()._output_child_to_const(node, frame, finalize)
         # Jinja would write a constant such as `none` as Python's None
         raise jinja2.nodes.Impossible
+
+    def _output_child_pre(self, node: jinja2.nodes.Expr, frame: Frame, finalize: Any) -> None:
+        self.write("environment.finalize(")
+
+    def _output_child_post(self, node: jinja2.nodes.Expr, frame: Frame, finalize: Any) -> None:
+        self.write(")")
+
+    def visit_Call(self, node: jinja2.nodes.Call, frame: Frame, forward_caller: bool = False) -> None:
+        self.write("environment.call_function(")
+        self.visit(node.node, frame)
+        self.signature(node, frame, {"caller": "caller"} if forward_caller else None)
+        self.write(")")
 
     def visit_Or(self, node: jinja2.nodes.BinExpr, frame: Frame) -> None:
         self.write("environment.evaluate_or(")
@@ -61,24 +74,11 @@ class _OperatorCodeGenerator(CodeGenerator):
         self.write("))")
 
 
-class _IndentExtension(Extension):
-    """A Jinja extension that indents the multiline output of an expression standing alone on its line.
-
-    This lets a multiline macro be used at any depth.
-    """
-
-    def preprocess(self, source: str, name: str | None, filename: str | None = None) -> str:
-        if self.environment.variable_start_string != "{{":
-            return source
-        return _STANDALONE_EXPRESSION.sub(
-            lambda match: f"{match[1]}{{{{ ({match[2]}) | indented({len(match[1])}) }}}}", source
-        )
-
-
 class ValuesEnvironment(jinja2.Environment):
     """A Jinja environment in which `a.b` reads the key `b` of a map, even if `b` is also a method name."""
 
     code_generator_class = _OperatorCodeGenerator
+    call_function = staticmethod(operator.call)
     concatenate = staticmethod(concatenate_strings)
     evaluate_or = staticmethod(lambda left, right: left or right())
     evaluate_conditional = staticmethod(lambda test, yes, no: yes() if test else no())
@@ -88,8 +88,15 @@ class ValuesEnvironment(jinja2.Environment):
         """Return the template variables and functions. Subclasses override this to replace some of `defaults`."""
         return defaults
 
+    def iter_extensions(self) -> "Iterator[Extension]":
+        # imported lazily: precompiled templates need no extensions
+        from chartgen.render.extensions import EXTENSIONS
+
+        return (extension(self) for extension in EXTENSIONS)
+
     def getattr(self, obj: Any, attribute: str) -> Any:
-        if not isinstance(obj, (dict, Section)):
+        # isinstance(obj, Section) would run Mapping's slow ABC check
+        if type(obj) is not Section and not isinstance(obj, dict):
             return super().getattr(obj, attribute)
         try:
             return obj[attribute]
@@ -135,7 +142,6 @@ def create_environment(environment_class: type[ValuesEnvironment]) -> ValuesEnvi
         keep_trailing_newline=True,
         auto_reload=False,
         cache_size=-1,
-        extensions=[do_extension, _IndentExtension],
     )
     env.filters.update(FILTERS)
     return env

@@ -2,7 +2,6 @@
 
 import pathlib
 import re
-import traceback
 from collections.abc import Iterator, Mapping
 from typing import Any
 
@@ -44,6 +43,9 @@ def convert_template_error(template: TemplateFile, error: Exception, view: Mappi
 
 def _locate_template_error(error: Exception, template: TemplateFile) -> Span:
     """Return the location of the innermost template line in an error's traceback."""
+    # imported lazily: templates rarely fail
+    import traceback
+
     file, line = template.source, getattr(error, "lineno", 0) or 0
     for frame, number in traceback.walk_tb(error.__traceback__):
         name = frame.f_code.co_filename

@@ -35,11 +35,14 @@ def _format_yaml_map(value: dict[Any, Any], indent: str, prefix: str, write: Sca
     lines = []
     child_indent = indent + "  "
     for key, item in value.items():
-        name = key if helm_scalar.can_omit_quotes(key) else write(format_inline_json(str(key)))
-        if is_entries_placeholder(key):
+        is_plain = helm_scalar.can_omit_quotes(key)
+        name = key if is_plain else write(format_inline_json(str(key)))
+        if not is_plain and is_entries_placeholder(key):
             lines.append(_format_entries_action(prefix, indent, key, write))
         elif len(name) > _MAX_KEY_LENGTH:
             lines.append(f"{prefix}? {name}\n{_format_yaml_node(item, child_indent, indent + ': ', write)}")
+        elif isinstance(item, str):
+            lines.append(f"{prefix}{name}: {_format_yaml_string(item, child_indent, write)}")
         elif item and isinstance(item, dict):
             lines.append(f"{prefix}{name}:\n{_format_yaml_map(item, child_indent, child_indent, write)}")
         elif item and isinstance(item, list):

@@ -6,13 +6,11 @@ from dataclasses import replace
 from typing import Any, TypeAlias
 
 from chartgen.findings import Finding, Fix, Hint, KeyPath, format_path
+from chartgen.findings.kinds import KEY_SUBJECTS
 from chartgen.schema import EXPECTED_PREFIX, describe, nodes, suggest
 from chartgen.schema.describe import format_value, format_with_type
 from chartgen.validation import value_hints
 from chartgen.values.source import Source
-
-# findings about a key, or about everything below it; all others are about a value
-KEY_SUBJECTS = ("other file", "key", "entry")
 
 # builds the finding for an unknown key from its path, its known sibling keys, and its value
 UnknownKeyReporter: TypeAlias = Callable[[KeyPath, Mapping[str, Any], Any], Finding]

@@ -9,10 +9,9 @@ from typing import Any
 from chartgen import schema, values
 from chartgen.findings import MAX_FINDINGS, Finding, Hint, KeyPath, format_path, limit_findings
 from chartgen.findings.hints import remove, set_to
-from chartgen.schema import consul_versions, fast_validator, nodes, removed, templated
+from chartgen.findings.kinds import KEY_SUBJECTS
+from chartgen.schema import consul_versions, fast_validator, nodes, templated
 from chartgen.schema.describe import format_with_type
-from chartgen.validation import value_hints
-from chartgen.validation.schema_errors import KEY_SUBJECTS, explain_schema_errors
 from chartgen.values import tree
 from chartgen.values.source import Source
 
@@ -103,6 +102,9 @@ def _check_sections(
         if isinstance(value, dict):
             yield from _check_sections(value, defaults[key], subsections, section_path)
         elif key in effective or not schema.is_all_null_section(defaults[key]):
+            # imported lazily: valid values need no hints
+            from chartgen.validation import value_hints
+
             yield Finding(
                 "section-set-to-null" if value is None else "section-not-a-map",
                 f"{format_path(section_path)} is a section and must be a map",
@@ -123,8 +125,10 @@ def _explain_errors(
     errors: Sequence[Any], effective: Mapping[str, Any], user: Mapping[str, Any], sources: Sequence[Source]
 ) -> Iterator[Finding]:
     """Yield findings for jsonschema errors, recognizing removed keys and keys of other Consul versions."""
-    # imported lazily: valid values have no unknown keys
+    # imported lazily: valid values have no errors to explain
+    from chartgen.schema import removed
     from chartgen.validation import unknown_keys
+    from chartgen.validation.schema_errors import explain_schema_errors
 
     def report_unknown_key(path: KeyPath, known: Mapping[str, Any], value: Any) -> Finding:
         return unknown_keys.explain_unknown_key(path, known, value, user)
@@ -174,6 +178,9 @@ def locate_finding(finding: Finding, sources: Sequence[Source]) -> Finding:
     find_spans = values.find_key_spans if finding.about in KEY_SUBJECTS else values.find_value_spans
     spans = find_spans(finding.path, sources)
     if spans and spans[0].source.startswith("--set") and not spans[0].source.startswith("--set-json"):
+        # imported lazily: valid values need no hints
+        from chartgen.validation import value_hints
+
         finding = replace(
             finding,
             hint=value_hints.adapt_hint_to_flag(finding.hint, finding.path, spans[0].text[spans[0].column - 1 :]),

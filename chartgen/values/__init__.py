@@ -5,7 +5,7 @@ from itertools import islice
 from typing import Any, NamedTuple
 
 from chartgen.findings import KeyPath, Span
-from chartgen.values import set_flag, tree
+from chartgen.values import tree
 from chartgen.values.merging import apply_defaults, merge_layers
 from chartgen.values.source import Source
 
@@ -21,6 +21,9 @@ def merge_sources(sources: Sequence[Source]) -> dict[str, Any]:
         if not source.edits:
             merged = merge_layers(merged, source.data)
             continue
+        # imported lazily: only --set flags have edits
+        from chartgen.values import set_flag
+
         # assignments replace values instead of merging
         merged = tree.copy_tree(merged)
         for path, value in source.edits:

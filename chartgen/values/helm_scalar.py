@@ -3,10 +3,8 @@
 Helm parses YAML 1.1 with Go's yaml package and then converts it to JSON. This behavior was observed on Helm 4.
 """
 
-import base64
 import math
 import re
-from decimal import Decimal
 from functools import lru_cache
 from typing import Any
 
@@ -95,6 +93,9 @@ def parse_tagged_scalar(text: str, tag: str) -> Scalar:
 
 
 def _decode_binary(text: str) -> str:
+    # imported lazily: `!!binary` is rare
+    import base64
+
     try:
         return base64.b64decode(text.replace("\n", "").replace("\r", ""), validate=True).decode()
     except UnicodeDecodeError:
@@ -135,6 +136,8 @@ def format_go_value(value: Any) -> str:
         return ""
     if isinstance(value, bool):
         return "true" if value else "false"
+    if type(value) is int and abs(value) < 10**6:
+        return str(value)
     if isinstance(value, (int, float)):
         return format_go_number(float(value))
     if isinstance(value, dict):
@@ -150,6 +153,9 @@ def _format_go_item(value: Any) -> str:
 
 def format_go_number(value: float, *, min_exponent: int = -4, max_exponent: int = 6) -> str:
     """Format a float64 with the fewest digits, in scientific notation if its exponent is outside the range."""
+    # imported lazily: few values are floats or large integers
+    from decimal import Decimal
+
     shortest = Decimal(repr(value)).normalize()
     if min_exponent <= shortest.adjusted() < max_exponent:
         return f"{shortest:f}"

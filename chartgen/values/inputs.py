@@ -5,17 +5,19 @@ import re
 from collections.abc import Callable, Iterable
 from functools import partial
 from pathlib import Path
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from chartgen import values
 from chartgen.findings import Finding, KeyPath, Rejected, Span
-from chartgen.values import files, set_flag, source
+from chartgen.values import files, source
 from chartgen.values.findings import reject
-from chartgen.values.set_flag import FlagKind
 from chartgen.values.source import Source
 
+if TYPE_CHECKING:
+    from chartgen.values.set_flag import FlagKind
+
 # Helm applies the flags in this order, regardless of their order on the command line
-FLAGS: tuple[FlagKind, ...] = ("set-json", "set", "set-string", "set-file", "set-literal")
+FLAGS: "tuple[FlagKind, ...]" = ("set-json", "set", "set-string", "set-file", "set-literal")
 
 
 class LoadedValues(NamedTuple):
@@ -50,7 +52,7 @@ class ValuesArguments(NamedTuple):
     # file paths; `-` is standard input
     files: tuple[str, ...] = ()
     # the kind and the argument of each flag
-    flags: tuple[tuple[FlagKind, str], ...] = ()
+    flags: "tuple[tuple[FlagKind, str], ...]" = ()
 
     def load_inputs(self, *, expected: bool = False) -> LoadedValues:
         """Load each file and flag as a source.
@@ -62,6 +64,9 @@ class ValuesArguments(NamedTuple):
             return LoadedValues((source.Source("defaults", {}, warnings=(warning,)),))
         loaded = load_sources(partial(self._read_file, number) for number in range(len(self.files)))
         for kind, text in self.flags:
+            # imported lazily: most runs read only files
+            from chartgen.values import set_flag
+
             # a flag changes the values before it
             flag = load_sources([partial(set_flag.parse_set_flag, kind, text, values.merge_sources(loaded.sources))])
             loaded = LoadedValues((*loaded.sources, *flag.sources), (*loaded.findings, *flag.findings))

@@ -18,6 +18,8 @@ def get_value(data: Any, path: Sequence[str | int]) -> Any:
             data = data[key]
         else:
             return None
+        if data is None:
+            break
     return data
 
 
