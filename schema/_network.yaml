@@ -76,7 +76,7 @@ workloads:
   consul-telemetry-collector:
     title: Telemetry collector
     ports:
-      metricsserver: {purpose: Proxy metrics, encryption: none}
+      # the container port `metricsserver` is bound to the loopback address, behind the sidecar
       proxy: {purpose: Proxy metrics, encryption: mTLS, number: 20000}
       metrics: {purpose: Metrics, encryption: none, from: pods}
       prometheus: *envoy-metrics

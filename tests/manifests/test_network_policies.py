@@ -10,8 +10,8 @@ from tests.support.patches import compile_with_patches
 from tests.support.paths import ROOT
 
 PAGE = (ROOT / "docs" / "guides" / "network-policies.md").read_text(encoding="utf-8")
-# probes come from the node, which no policy stops
-PROBES = {"gateway-health"}
+# probes come from the node, which no policy stops, and only its sidecar connects to the telemetry collector
+LOCAL_PORTS = {"gateway-health", "metricsserver"}
 OPEN = {"global": {"networkPolicies": {"enabled": True}}}
 POLICY = """objects:
   - apiVersion: networking.k8s.io/v1
@@ -38,7 +38,7 @@ def list_findings(text, values=None):
 def list_ports(template):
     for container in template["spec"]["containers"]:
         for port in container.get("ports") or ():
-            if port.get("name") not in PROBES:
+            if port.get("name") not in LOCAL_PORTS:
                 yield port["containerPort"], port.get("protocol") or "TCP"
 
 
@@ -72,6 +72,16 @@ def test_policies_are_the_same_with_install_time_ports_and_labels():
         for keys in ([], late)
     )
     assert len(baked) == 4 and deferred == baked
+
+
+def get_ingress_rules(values, component):
+    objects = [data for _, data in chartgen.compile([OPEN, values]).objects() if data["kind"] == "NetworkPolicy"]
+    return next(data["spec"]["ingress"] for data in objects if data["metadata"]["labels"]["component"] == component)
+
+
+def test_telemetry_collector_is_reached_only_through_its_sidecar():
+    rules = get_ingress_rules({"telemetryCollector": {"enabled": True}}, "consul-telemetry-collector")
+    assert rules[0] == {"ports": [{"port": 20000, "protocol": "TCP"}]}
 
 
 def test_policy_that_blocks_the_proxy_port_is_reported():
