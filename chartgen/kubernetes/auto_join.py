@@ -45,6 +45,11 @@ def iter_join_strings(config: Any) -> Iterator[tuple[tuple[str, int], str]]:
             yield (option, position), text
 
 
+def has_wan_join(config: Any) -> bool:
+    """Return whether an agent configuration joins the servers of other datacenters directly."""
+    return any(option == "retry_join_wan" for (option, _), _ in iter_join_strings(config))
+
+
 def has_wan_pod_discovery(config: Any) -> bool:
     """Return whether an agent configuration finds the servers of other datacenters with `provider=k8s`."""
     for (option, _), text in iter_join_strings(config):

@@ -98,6 +98,7 @@ def build_template_context(
         "as_list": lambda value: templated_text.parse_collection(value, values, is_list=True),
         "as_config": lambda value: templated_text.format_config_file(value, values),
         "list_crds": list_crds,
+        "has_wan_join": auto_join.has_wan_join,
         "has_wan_pod_discovery": auto_join.has_wan_pod_discovery,
         "searched_namespaces": auto_join.list_search_namespaces,
         "go_quote": lambda value: quote_go_string(helm_scalar.format_go_value(value)),

@@ -84,6 +84,12 @@ def test_telemetry_collector_is_reached_only_through_its_sidecar():
     assert rules[0] == {"ports": [{"port": 20000, "protocol": "TCP"}]}
 
 
+def test_servers_that_join_other_datacenters_accept_their_gossip():
+    assert "from" in get_ingress_rules({}, "server")[1]
+    rule = get_ingress_rules({"server": {"extraConfig": '{"retry_join_wan": ["dc2.example.com"]}'}}, "server")[1]
+    assert {"port": 8302, "protocol": "UDP"} in rule["ports"] and "from" not in rule
+
+
 def test_policy_that_blocks_the_proxy_port_is_reported():
     assert list_findings(POLICY % ", ".join(PORTS)) == []
     [(line, message)] = list_findings(POLICY % ", ".join(PORTS[:1] + PORTS[2:]))

@@ -100,7 +100,7 @@ def test_network_policies_allow_every_connection(case: Any) -> None:
         ]
         is_outside = topology.components[connection.source].location == "outside"
         # extra containers, and agents outside a release that has its own servers, need an additional policy
-        is_foreign = connection.source in ("external-servers", "wan-servers") and "server" in workloads
+        is_foreign = connection.source == "external-servers" and "server" in workloads
         for port in connection.ports if rules and connection.purpose != "Container port" and not is_foreign else ():
             wanted = {"port": port.target or port.number, "protocol": port.protocol}
             [peers] = [rule.get("from") for rule in rules if wanted in rule["ports"]]

@@ -212,6 +212,7 @@ def extend_functions(original: Mapping[str, Any]) -> dict[str, Any]:
         ),
         # expressions cannot create objects, so these use the build-time values
         "searched_namespaces": lambda *args: original["searched_namespaces"](*map(resolve_build_values, args)),
+        "has_wan_join": lambda config: original["has_wan_join"](resolve_build_values(config)),
         "has_wan_pod_discovery": lambda config: original["has_wan_pod_discovery"](resolve_build_values(config)),
         "range": _extend_function(lambda count: [*range(count or 0)], lambda count: f"(until (int {count.go}))"),
         "yaml_string": require_build_time_value(original["yaml_string"]),
