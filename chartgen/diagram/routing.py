@@ -98,13 +98,14 @@ class Router:
                 yield (point, (dx, dy)), cost
 
     def _place_label(self, arrow: Arrow, path: Sequence[Point]) -> Rect:
-        """Return the free position on a path that is closest to the cluster boundary, or else to the middle."""
+        """Return the free position on a path that is closest to the cluster boundary, or to the longest segment's middle."""
         half_width = max((measure_text(line, "label") for line in arrow.label), default=0) // 2 + 5
         half_height = len(arrow.label) * LABEL_LINE_HEIGHT // 2 + 2
         boundary = set(_list_outline(self._frames[0].rect))
-        preferred = next((index for index, point in enumerate(path) if point in boundary), (len(path) - 1) / 2)
         inner_frames = {point for frame in self._frames[1:] for point in _list_outline(frame.rect)}
         corners = _list_corners(path)
+        start, end = max(pairwise((0, *map(path.index, corners), len(path) - 1)), key=lambda span: span[1] - span[0])
+        preferred = next((index for index, point in enumerate(path) if point in boundary), (start + end) / 2)
         # keeps the arrowheads visible
         ends = [Rect(*point, *point).grow(8) for point in (path[0], path[-1])]
         extent = Rect(*map(min, zip(*path, strict=True)), *map(max, zip(*path, strict=True))).grow(2 * half_width)
@@ -118,6 +119,7 @@ class Router:
             conflicts += rect.left < 0 or rect.right > self._bounds.right
             flaws = sum(rect.grow(6).overlaps(Rect(*corner, *corner)) for corner in corners)
             flaws += sum(point in inner_frames for point in _iter_points(rect))
+            flaws += any(rect.grow(6).overlaps(other) for other in obstacles)
             return conflicts * _OVERLAP + flaws * _CROSSING + abs(index - preferred), rect
 
         return min(map(rate, range(len(path))))[1]

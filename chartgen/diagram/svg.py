@@ -135,14 +135,15 @@ def _move_toward(start: Point, end: Point, distance: int) -> Point:
 
 def _draw_arrow(placed: PlacedArrow) -> str:
     """Return the SVG group for an arrow: a line with rounded corners, and one or two arrowheads."""
-    arrow, points = placed.arrow, placed.points
-    start = _move_toward(points[0], points[1], 7 * arrow.is_two_way)
+    # drawn from the target, so that the dashes of arrows that share a lane coincide
+    arrow, points = placed.arrow, placed.points[::-1]
+    start = _move_toward(points[0], points[1], 7)
     path = f"M{start[0]} {start[1]}"
     for (before, corner), (_, after) in pairwise(pairwise(points)):
         (x1, y1), (x2, y2) = _move_toward(corner, before, 5), _move_toward(corner, after, 5)
         path += f"L{x1} {y1}Q{corner[0]} {corner[1]} {x2} {y2}"
-    end = _move_toward(points[-1], points[-2], 7)
-    heads = _format_head(points[-1], points[-2]) + (_format_head(points[0], points[1]) if arrow.is_two_way else "")
+    end = _move_toward(points[-1], points[-2], 7 * arrow.is_two_way)
+    heads = _format_head(points[0], points[1]) + (_format_head(points[-1], points[-2]) if arrow.is_two_way else "")
     return (
         f'<g class="{f"arrow {arrow.status}".strip()}"><path class="line {arrow.style}" d="{path}L{end[0]} {end[1]}"/>'
         f'<path class="head" d="{heads}"/></g>'

@@ -17,7 +17,7 @@ def connect_agents(builder: TopologyBuilder) -> None:
         if builder.workloads[key].spec.get("replicas") != 1:
             builder.connect_to_listeners(key, key, "server", "Raft and RPC")
             builder.connect_to_listeners(key, key, "serf*")
-        for text in _list_addresses(builder, key, "retry_join", "retry-join"):
+        for text in list_addresses(builder, key, "retry_join", "retry-join"):
             address = parse_address(text, defaults["lan_gossip"])
             target = builder.resolve_servers(address)
             if target != SERVERS:
@@ -26,11 +26,11 @@ def connect_agents(builder: TopologyBuilder) -> None:
                 builder.connect_to_listeners(key, SERVERS, "server")
                 builder.connect_to_listeners(key, SERVERS, "serflan-*")
                 builder.connect_to_listeners(SERVERS, key, "serflan-*")
-        for text in _list_addresses(builder, key, "retry_join_wan", "retry-join-wan"):
+        for text in list_addresses(builder, key, "retry_join_wan", "retry-join-wan"):
             address = parse_address(text, defaults["wan_gossip"])
             target = builder.add_remote("wan-servers", "Servers of other datacenters", address)
             _connect_foreign_servers(builder, key, target, address, "WAN gossip")
-        for text in _list_addresses(builder, key, "recursors", "recursor"):
+        for text in list_addresses(builder, key, "recursors", "recursor"):
             address = parse_address(text, 53)
             target = builder.add_remote("recursors", "Upstream DNS", address)
             ports = list_known_ports(address, "TCP", "UDP")
@@ -41,7 +41,7 @@ def connect_agents(builder: TopologyBuilder) -> None:
             builder.connect(key, target, list_known_ports(address), address.encryption, "Global registry")
 
 
-def _list_addresses(builder: TopologyBuilder, key: str, option: str, flag: str) -> list[str]:
+def list_addresses(builder: TopologyBuilder, key: str, option: str, flag: str) -> list[str]:
     """Return the addresses in an agent's configuration option and in the equivalent flag."""
     return [*list_option_strings(builder, key, option), *builder.workloads[key].flags.get(flag, ())]
 

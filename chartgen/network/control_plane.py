@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from chartgen.kubernetes.accessors import get_map
 from chartgen.network.addresses import parse_address, parse_port
-from chartgen.network.agents import list_strings
+from chartgen.network.agents import list_addresses, list_strings
 from chartgen.network.builder import TopologyBuilder, list_known_ports
 from chartgen.network.model import EXTERNAL_SERVERS, KUBERNETES_API, REMOTE, SERVERS, Component, Port
 from chartgen.network.workloads import Workload, list_maps
@@ -58,7 +58,7 @@ def connect_to_kubernetes(builder: TopologyBuilder) -> None:
     """Add the calls to the Kubernetes API, and the API server's calls to the injector."""
     for key, workload in _list_pods(builder):
         purpose = "Manages Secrets and resources" if key == _JOBS else workload.description.get("uses_api")
-        if any("provider=k8s" in address for address in workload.flags.get("retry-join", ())):
+        if key == "client" and "provider=k8s" in " ".join(list_addresses(builder, key, "retry_join", "retry-join")):
             purpose = "Cloud auto-join"
         if purpose:
             builder.add(KUBERNETES_API, "Kubernetes API server")

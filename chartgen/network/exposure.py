@@ -102,7 +102,8 @@ def _connect_service(builder: TopologyBuilder, service: Mapping[str, Any]) -> No
 
 def _connect_ingress(builder: TopologyBuilder, spec: Mapping[str, Any], services: Mapping[str, Any]) -> None:
     """Add the connections through an Ingress, whose controller is assumed to listen on the standard ports."""
-    for rule in list_maps(spec, "rules"):
+    default_rule = {"http": {"paths": [{"backend": spec.get("defaultBackend")}]}}
+    for rule in (*list_maps(spec, "rules"), default_rule):
         host = rule.get("host")
         patterns = (host, f"*.{str(host).partition('.')[2]}")
         has_tls = any(

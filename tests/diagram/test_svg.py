@@ -66,5 +66,7 @@ def test_mermaid_has_the_boundary_and_the_ports() -> None:
     ]
     outside = [line for line in lines[: lines.index('subgraph kubernetes["Kubernetes cluster"]')] if "[" in line]
     assert [line.split('"')[1] for line in outside] == ["External clients", "External network"]
-    assert 'proxies -.->|"8500, 8502"| n0' in lines
+    # from the injector, the mesh gateway, the mesh workloads and the API gateways
+    assert sum(line.endswith('-.->|"8500, 8502"| n0') for line in lines) == 4
     assert any('==>|"LoadBalancer 443"|' in line for line in lines)
+    assert any('<==>|"to Mesh workloads: 20000<br>to Mesh gateway: 8443"|' in line for line in lines)
