@@ -218,8 +218,11 @@ def measure_preflight() -> bool:
         return True
     version = programs.KUBERNETES["newest"]
     with create_scratch_directory() as directory, control_plane.run_control_plane(version) as kubeconfig:
-        local = sorted(time_preflight(directory, kubeconfig)[0] for _ in range(3))[1]
         api, large_config = connect_with_kubeconfig(kubeconfig), directory / "kubeconfig"
+        api.make_namespace("consul")
+        license_secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "consul-license"}}
+        api.apply({**license_secret, "stringData": {"key": "license"}}, "consul")
+        local = sorted(time_preflight(directory, kubeconfig)[0] for _ in range(3))[1]
         with large_cluster.serve_large_cluster(api, large_config, LARGE_CLUSTER_NODES, LARGE_CLUSTER_PODS):
             large, megabytes = time_preflight(directory, large_config)
     size = f"{LARGE_CLUSTER_NODES} nodes and {LARGE_CLUSTER_PODS:,} pods"

@@ -419,7 +419,7 @@ object-owned:
   about: cluster
   text: >-
     An object with the same name exists, but lacks the label and annotations of this Helm release. Helm refuses to adopt
-    it.
+    it. If you give it to the release and its fields differ from the chart's, Helm 4 also needs `--force-conflicts`.
 openshift-mismatch:
   weight: harmful
   about: cluster

@@ -91,6 +91,7 @@ def test_error_is_located_and_withholds_the_helm_command(project: Project) -> No
     assert (report["exit"], report["preflights"][0]["commands"]) == (0, [])
 
 
+@pytest.mark.slow
 def test_ignored_check_is_not_shown_as_passed(project: Project) -> None:
     project.write("values.yaml", BROKEN.replace("high", "high  # chartgen: ignore[priority-class-missing]"))
     result = project.run("preflight", "-f", "values.yaml")
@@ -118,6 +119,7 @@ def test_forbidden_kind_affects_only_its_checks(project: Project) -> None:
     assert (report["codes"], report["exit"]) == (["not-checked"], 1)
 
 
+@pytest.mark.slow
 def test_unreadable_release_is_an_error(project: Project) -> None:
     project.set_cluster(forbidden=["secrets"])
     report = project.run_json("-f", "values.yaml")
@@ -152,6 +154,7 @@ def test_check_and_build_never_run_kubectl(project: Project) -> None:
     assert project.list_calls() == []
 
 
+@pytest.mark.slow
 def test_built_chart_accepts_only_install_time_values(project: Project) -> None:
     project.run("build", "-f", "values.yaml", "--late", "server.priorityClassName")
     (finding,) = project.run_json(CHART, "--set", "server.priorityClassName=high")["diagnostics"]
@@ -160,6 +163,7 @@ def test_built_chart_accepts_only_install_time_values(project: Project) -> None:
     assert project.run("preflight", CHART, "--lenient").returncode == 2
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("release_values", "arguments", "flags"),
     [
@@ -182,6 +186,24 @@ def test_upgrade_keeps_the_install_time_values(
     assert "spec.replicas" not in json.dumps(result["difference"])
 
 
+@pytest.mark.slow
+def test_secrets_of_the_release_are_never_printed(project: Project) -> None:
+    token = "3f2a9c1e-7b4d-4e8a-9c6f-1d2e3f4a5b6c"
+    project.run("build", "-f", "values.yaml", "--late", "server.extraConfig")
+    config = json.dumps({"acl": {"tokens": {"agent": token}}})
+    project.install(release_values={"server": {"extraConfig": config}, "ui": {"enabled": False}})
+    kept = project.run("preflight", CHART, "--verbose")
+    assert "Replace FILE with a values file that sets server.extraConfig" in kept.stdout, kept
+    dropped = project.run("preflight", "-f", "values.yaml", "--verbose")
+    assert "ConfigMap/" in dropped.stdout and token not in str((kept, dropped))
+
+
+def test_unavailable_extension_api_does_not_stop_the_checks(project: Project) -> None:
+    project.set_cluster(unavailable="metrics.k8s.io/v1beta1")
+    assert project.run_json("-f", "values.yaml")["codes"] == []
+
+
+@pytest.mark.slow
 def test_values_follow_the_running_consul_version(project: Project) -> None:
     project.install(consul="1.21")
     (result,) = project.run_json("-f", "values.yaml")["preflights"]
@@ -189,6 +211,7 @@ def test_values_follow_the_running_consul_version(project: Project) -> None:
     assert "upgrade-unsafe" in project.run_json("-f", "values.yaml", "--consul", "2.1")["codes"]
 
 
+@pytest.mark.slow
 def test_uninstalled_release_with_history_is_replaced(project: Project) -> None:
     project.set_cluster(releases={"consul/consul": [{"manifest": "", "values": None, "status": "uninstalled"}]})
     assert project.run_json("-f", "values.yaml")["preflights"][0]["commands"][-1].endswith(" --replace")

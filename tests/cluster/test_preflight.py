@@ -19,7 +19,7 @@ from chartgen.preflight import checks, queries, reader
 from chartgen.preflight.kubectl import Kubectl
 from chartgen.preflight.snapshot import Unreadable
 from tests.cluster import programs
-from tests.cluster.api import MERGE
+from tests.cluster.api import APPLY, MERGE
 from tests.cluster.helm import HelmFailed
 from tests.cluster.infrastructure import wait_until
 from tests.cluster.inventory import list_objects, wipe
@@ -42,10 +42,12 @@ class Operator:
     def __init__(self, cluster: Cluster, directory: Path) -> None:
         self.cluster, self.directory = cluster, directory
         self.values: dict[str, Any] = {}
+        # more flags for both `preflight` and `build`
+        self.flags: list[str] = []
         self.report: dict[str, Any] = {}
 
     def _list_flags(self) -> list[str]:
-        return [f"--set-json={key}={json.dumps(value)}" for key, value in self.values.items()]
+        return [*(f"--set-json={key}={json.dumps(value)}" for key, value in self.values.items()), *self.flags]
 
     def run_preflight(self, user: str = "admin") -> dict[str, Any]:
         """Return the findings by code."""
@@ -78,7 +80,7 @@ class Operator:
             self.run_shell(hint.split("`")[-2])
         else:
             key, _, value = hint.removeprefix("set ").partition(": ")
-            self.values[key] = value
+            self.values[key] = yaml12.parse_yaml(value.partition(";")[0])
 
     def run_printed_commands(self) -> None:
         """Run the commands of the last preflight, and wait for the servers."""
@@ -171,7 +173,8 @@ def test_crds_left_by_an_earlier_installation(operator: Operator) -> None:
     newer["spec"]["versions"][0]["name"] = "v9"
     for crd in (newer, deleted):
         crd["metadata"].update(make_helm_metadata())
-        api.apply(crd)
+        assert api.request(f"{api.paths(crd, '')[1]}?fieldManager=helm", "PATCH", crd, APPLY).fine
+    api.wait_for_kind("consul.hashicorp.com/v1alpha1", "MeshService")
     stuck = make_object("MeshService", "stuck", NAMESPACE, api_version="consul.hashicorp.com/v1alpha1")
     held = {**stuck, "metadata": {**stuck["metadata"], "finalizers": ["example.com/hold"]}}
     wait_until(lambda: api.request(api.paths(stuck, NAMESPACE)[0], "POST", held).fine)
@@ -184,6 +187,19 @@ def test_crds_left_by_an_earlier_installation(operator: Operator) -> None:
         assert "terminating" in api.request(api.paths(stuck, NAMESPACE)[0], "POST", stuck).data["message"]
     finally:
         api.request(api.paths(stuck, NAMESPACE)[1], "PATCH", {"metadata": {"finalizers": None}}, MERGE)
+
+
+def test_kind_that_kubernetes_has_removed(operator: Operator) -> None:
+    operator.values, operator.flags = (
+        {**SERVERS_ONLY, "global.enablePodSecurityPolicies": True},
+        ["--kube-version=1.24"],
+    )
+    finding = operator.run_preflight()["api-not-served"]
+    with pytest.raises(HelmFailed, match='no matches for kind "PodSecurityPolicy"'):
+        operator.install()
+    operator.follow_hint(finding)
+    operator.run_preflight()
+    operator.run_printed_commands()
 
 
 def test_pods_that_are_rejected_after_helm_succeeds(operator: Operator) -> None:

@@ -5,6 +5,7 @@ and its StatefulSets are ready. These optional keys break it:
 
 - `forbidden`: the resources that cannot be read
 - `slow`: the resources whose requests never finish
+- `unavailable`: an API version whose discovery fails
 - `unreachable`: the contexts that do not answer
 
 Each call is appended to FILE.calls. Only the standard library is imported, because one preflight makes a dozen calls.
@@ -128,6 +129,8 @@ def main(file, *arguments):
     elif arguments[0] == "api-resources":
         for version, kinds in KINDS.items():
             print("\n".join(f"{get_resource(kind)}  {version}  true  {kind}" for kind in kinds.split()))
+        if "unavailable" in state:
+            sys.exit(f"error: unable to retrieve the complete list of server APIs: {state['unavailable']}")
     elif arguments[0] == "create":
         print("true\n" * len(json.load(sys.stdin)["items"]))
     else:
