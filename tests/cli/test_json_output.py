@@ -27,8 +27,8 @@ def run_json(name: str, *arguments: str, stdin: str = GOOD, cwd: Path) -> dict[s
 
 def test_all_schemas_define_findings_alike() -> None:
     report = json.loads((bundled_paths.SCHEMA / "report.schema.json").read_text(encoding="utf-8"))
-    # only `check` lists deployments
-    del report["properties"]["deployments"]
+    # only `check` lists deployments and manifests
+    del report["properties"]["deployments"], report["properties"]["manifests"]
     for name in SHAPES:
         shape = json.loads((bundled_paths.SCHEMA / "answers" / f"{name}.schema.json").read_text(encoding="utf-8"))
         assert {key: shape["$defs"][key] for key in report["$defs"]} == report["$defs"]
