@@ -28,6 +28,7 @@ from tests.support.cluster import Cluster
 from tests.support.commands import run_chartgen
 from tests.support.compiled import EXAMPLES
 from tests.support.json_output import parse_json_output
+from tests.support.mesh import make_deployment, make_service
 from tests.support.preflight import make_helm_metadata, make_installation, make_object, make_pod_webhook
 
 NAMESPACE = "consul"
@@ -259,6 +260,19 @@ def test_missing_permission_stops_helm(operator: Operator) -> None:
     assert finding["message"].endswith("create, patch PodDisruptionBudget")
     with pytest.raises(HelmFailed, match=r"poddisruptionbudgets.* is forbidden"):
         operator.install("--kubeconfig", str(operator.cluster.get_kubeconfig("visitor")))
+
+
+def test_live_workload_that_the_upgrade_breaks_is_named(operator: Operator) -> None:
+    operator.values = {**SERVERS_ONLY}
+    operator.install()
+    manifests = f"{make_deployment('web')}      securityContext: {{runAsUser: 5995}}\n{make_service('web')}"
+    manifests += "  ports: [{port: 80}]\n"
+    for data in yaml12.parse_yaml(manifests, multi=True):
+        operator.cluster.api.apply(data, NAMESPACE)
+    assert "Deployment/web" not in str(operator.run_preflight())
+    operator.values["connectInject.enabled"] = True
+    errors = [finding["message"] for finding in operator.run_preflight().values() if finding["severity"] == "error"]
+    assert any(message.startswith("after the upgrade, Deployment/web in namespace consul: ") for message in errors)
 
 
 def test_documented_roles_suffice_and_nothing_is_written(operator: Operator) -> None:

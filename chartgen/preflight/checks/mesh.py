@@ -28,8 +28,8 @@ _WORKLOADS = {
 _SUPPORTING_KINDS = {"Service": "v1", "ServiceAccount": "v1", "Namespace": "v1"}
 # its finding follows from a missing Secret, and Secrets are not listed
 _UNVERIFIABLE_CODE = "pod-service-token-missing"
-# further objects with the same finding code are only named
-_MAX_FINDINGS_PER_CODE = 10
+# further objects with the same finding code are summarized
+_MAX_FINDINGS_PER_CODE = 50
 
 
 def _index_resource_kinds(installation: Installation) -> dict[str, str]:
@@ -117,7 +117,7 @@ def _report_new_findings(installation: Installation, objects: Iterable[MeshObjec
                 [replace(finding, message=message, path=(), spans=(), fix=None)], data=[object_.data]
             )
         if others := entries[_MAX_FINDINGS_PER_CODE:]:
-            names = ", ".join(dict.fromkeys(_format_name(object_) for object_, _ in others))
+            names = format_names(_format_name(object_) for object_, _ in others)
             code, weight = others[0][1].code, others[0][1].weight
             yield Finding(code, f"after the upgrade, the same applies to {names}", weight, hint="correct them likewise")
 

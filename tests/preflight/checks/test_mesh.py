@@ -29,11 +29,11 @@ def test_workloads_that_the_upgrade_breaks_are_named() -> None:
 
 
 def test_new_consul_version_rejects_several_ports() -> None:
-    names = [f"web{number}" for number in range(12)]
+    names = [f"web{number}" for number in range(52)]
     objects = make_live_objects("".join(make_deployment(name) + PORTS + make_service(name) for name in names))
     outcome = run_check(check_mesh_workloads, make_installation(existing=make_release(consul="2.0")), objects)
     assert outcome is not None and {finding.code for finding in outcome.findings} == {"multiport-disabled"}
-    assert len(outcome.findings) == 11 and "Deployment/web11 in namespace shop" in outcome.findings[-1].message
+    assert len(outcome.findings) == 51 and "Deployment/web51 in namespace shop" in outcome.findings[-1].message
 
 
 def test_unreadable_workloads_do_not_pass() -> None:
