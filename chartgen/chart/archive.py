@@ -10,16 +10,21 @@ _COMPRESSION_LEVEL = 4
 
 def pack_chart(name: str, files: Mapping[str, str]) -> bytes:
     """Pack the files of the chart `name` into the .tgz that Helm installs."""
-    tar = bytearray()
+    parts = []
     for path, text in files.items():
         content = text.encode()
-        member = tarfile.TarInfo(f"{name}/{path}")
-        member.size = len(content)
-        tar += member.tobuf(tarfile.USTAR_FORMAT) + content + bytes(-len(content) % tarfile.BLOCKSIZE)
+        parts += [_format_header(f"{name}/{path}", len(content)), content, bytes(-len(content) % tarfile.BLOCKSIZE)]
     # an archive ends with two empty blocks, and is padded to whole records
-    tar += bytes(2 * tarfile.BLOCKSIZE)
-    tar += bytes(-len(tar) % tarfile.RECORDSIZE)
-    return compress_gzip(bytes(tar))
+    parts.append(bytes(2 * tarfile.BLOCKSIZE))
+    parts.append(bytes(-sum(map(len, parts)) % tarfile.RECORDSIZE))
+    return compress_gzip(b"".join(parts))
+
+
+def _format_header(path: str, size: int) -> bytes:
+    """Return the ustar header of a file."""
+    member = tarfile.TarInfo(path)
+    member.size = size
+    return member.tobuf(tarfile.USTAR_FORMAT)
 
 
 def compress_gzip(data: bytes) -> bytes:

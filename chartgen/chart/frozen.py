@@ -122,7 +122,7 @@ def _add_missing_install_values(values: Mapping[str, Any], install_values: Insta
 
 def _format_diffable_json(data: Any) -> str:
     """Format JSON with one value per line, so that two chart versions are easy to diff."""
-    return json.dumps(data, separators=(",\n", ": ")) + "\n"
+    return json.dumps(data, separators=(",\n", ": "), check_circular=False) + "\n"
 
 
 def _build_values_schema(value: Any, install_values: InstallValues, path: KeyPath) -> dict[str, Any]:
@@ -163,7 +163,7 @@ def _build_accepted_values(
     if not isinstance(value, dict) or (
         sections is None and not any(paths_overlap(path, install_path) for install_path in install_values)
     ):
-        return [*map(drop_nulls, [value] if value == original else [value, original])]
+        return [drop_nulls(value)] if value == original else [drop_nulls(value), drop_nulls(original)]
     return {
         key: _build_accepted_values(item, original[key], (sections or {}).get(key), install_values, (*path, key))
         for key, item in sorted(value.items())

@@ -3,7 +3,10 @@
 import hashlib
 import re
 from collections.abc import Callable, Mapping, Sequence
+from functools import partial
 from typing import Any
+
+from jinja2 import Template
 
 from chartgen.findings import KeyPath
 from chartgen.kubernetes import auto_join, image_name
@@ -45,16 +48,18 @@ def build_template_context(
         "short_namespace": make_placeholder("trunc 58 .Release.Namespace"),
         "service": make_placeholder(".Release.Service"),
     }
-    outputs: dict[str, tuple[str, frozenset[KeyPath]]] = {}
+    results: dict[tuple[str, object], tuple[Any, frozenset[KeyPath]]] = {}
 
-    def render_once(source: str) -> str:
-        """Render a template, caching its output. Every call records the values that the template read."""
-        if source not in outputs:
+    def run_once(source: str, method: Callable[[Template, dict[str, Any]], Any]) -> Any:
+        """Render or import a template, caching the result. Every call records the values that the template read."""
+        if (source, method) not in results:
             template = jinja.get_template(source)
-            outputs[source] = values.reads.track_reads(lambda: template.render(context))
-        text, read_paths = outputs[source]
+            results[source, method] = values.reads.track_reads(lambda: method(template, context))
+        result, read_paths = results[source, method]
         values.reads.paths |= read_paths
-        return text
+        return result
+
+    render_once = partial(run_once, method=Template.render)
 
     def render_objects(source: str) -> Any:
         return parse_manifest(render_once(source))
@@ -112,6 +117,8 @@ def build_template_context(
         "open_ports": list_open_ports,
         # renders a shell script for a container's command
         "script": render_once,
+        # what `{% import "_macros/..." %}` compiles to
+        "import_macros": partial(run_once, method=Template.make_module),
         "chart": components.load_chart_metadata(),
         "control_plane_version": _get_control_plane_version,
         "consul_at_least": consul_versions.is_consul_at_least,

@@ -42,6 +42,14 @@ class _OperatorCodeGenerator(CodeGenerator):
     def _output_child_post(self, node: jinja2.nodes.Expr, frame: Frame, finalize: Any) -> None:
         self.write(")")
 
+    def _import_common(self, node: jinja2.nodes.Import | jinja2.nodes.FromImport, frame: Frame) -> None:
+        source = node.template.as_const()
+        if source.startswith("_macros/"):
+            # shared macros do not see the variables of their importer, so a chart imports each file only once
+            self.write(f"context['import_macros']({source!r})")
+        else:
+            super()._import_common(node, frame)
+
     def visit_Call(self, node: jinja2.nodes.Call, frame: Frame, forward_caller: bool = False) -> None:
         self.write("environment.call_function(")
         self.visit(node.node, frame)

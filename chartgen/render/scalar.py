@@ -52,7 +52,7 @@ def format_indented_json(value: Any, indent: int = 2) -> str:
 
 
 def _escape_control_characters(text: str) -> str:
-    return _ESCAPED.sub(lambda match: f"\\u{ord(match[0]):04x}", text)
+    return text if text.isprintable() else _ESCAPED.sub(lambda match: f"\\u{ord(match[0]):04x}", text)
 
 
 def format_truncated_json(value: Any, max_length: int = 60) -> str:

@@ -137,15 +137,12 @@ def _fill_missing_keys(
             value = {} if is_all_null_section(default) else None
         else:
             continue
-        is_section = isinstance(default, dict) and isinstance(value, dict)
         # a default section is already complete, but `normalize_values` copies it because its callers may mutate it
-        is_complete = include_removed and value is default
-        filled[key] = (
-            _fill_missing_keys(value, default, include_removed=include_removed)
-            if is_section and not is_complete
-            else value
-        )
-    return {**filled, **{key: value for key, value in values.items() if key not in filled}}
+        if isinstance(default, dict) and isinstance(value, dict) and not (include_removed and value is default):
+            value = _fill_missing_keys(value, default, include_removed=include_removed)
+        filled[key] = value
+    # keys without a default come last
+    return {**filled, **values, **filled}
 
 
 def reset_invalid_values(effective: Mapping[str, Any], invalid_paths: Iterable[KeyPath]) -> dict[str, Any]:

@@ -154,10 +154,10 @@ def _build_section(
     items: dict[str, Any] = dict(values)
     for key, item in items.items() if invalid_paths else [(key, items[key]) for key in sections if key in items]:
         item_path = (*path, key)
-        invalid_below = frozenset(
+        invalid_below = invalid_paths and frozenset(
             invalid_path for invalid_path in invalid_paths if invalid_path[: len(item_path)] == item_path
         )
-        if key in sections and isinstance(item, Mapping) and item_path not in invalid_below:
+        if key in sections and isinstance(item, (dict, Mapping)) and item_path not in invalid_below:
             items[key] = _build_section(item, item_path, sections[key], reads, invalid_below)
         elif invalid_below or key in sections:
             items[key] = _InvalidValue(item_path)
