@@ -3,6 +3,7 @@
 It needs `helm` on the PATH, an official chart (see `docs/contributing/testing.md`) and an idle machine.
 """
 
+import atexit
 import os
 import resource
 import shutil
@@ -14,6 +15,7 @@ import time
 from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
+from functools import cache
 from pathlib import Path
 from typing import NamedTuple
 
@@ -26,7 +28,6 @@ from tests.support.paths import ROOT
 from tools.official import charts
 
 SECURE = ROOT / "examples" / "secure.yaml"
-ENVIRONMENT = {**os.environ, "PYTHONPATH": str(ROOT)}
 # CPU time as a multiple of Helm's
 CPU_BUDGETS = {"check": 1.2, "build": 1.5}
 MIN_FLEET_SPEEDUP = 4
@@ -65,11 +66,22 @@ def time_subprocesses(action: Callable[[], object]) -> Duration:
     return Duration(wall, after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime)
 
 
+@cache
+def install_chartgen() -> Path:
+    """Install the checkout as users get it, with bytecode and precompiled templates, and return the directory."""
+    directory = Path(tempfile.mkdtemp())
+    atexit.register(shutil.rmtree, directory)
+    pip = [sys.executable, "-m", "pip", "--disable-pip-version-check", "--quiet"]
+    subprocess.run([*pip, "install", "--no-deps", "--no-build-isolation", f"--target={directory}", ROOT], check=True)
+    return directory
+
+
 def run_chartgen(directory: Path, *arguments: str) -> resource.struct_rusage:
     """Run chartgen and return its resource usage. Exit if it fails."""
-    command = [sys.executable, "-m", "chartgen", *arguments]
+    command = [str(install_chartgen() / "bin" / "chartgen"), *arguments]
+    environment = {**os.environ, "PYTHONPATH": str(install_chartgen())}
     with subprocess.Popen(
-        command, cwd=directory, env=ENVIRONMENT, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True
+        command, cwd=directory, env=environment, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True
     ) as process:
         errors = process.stderr.read() if process.stderr else ""
         _, status, usage = os.wait4(process.pid, 0)
@@ -254,6 +266,7 @@ def main(*, quick: bool, version: str) -> None:
         raise click.UsageError("helm is not on the PATH")
     chart, sizes = downloaded[version], QUICK if quick else FULL
     click.echo(f"official chart {version}: {chart}")
+    install_chartgen()
     verdicts = [measure_single_chart(chart, sizes), measure_fleet(chart, sizes)]
     if not quick:
         measure_scaling()

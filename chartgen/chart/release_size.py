@@ -5,6 +5,7 @@ Helm serializes the chart, values and manifest as JSON, compresses it and encode
 several times: in the values, their schema, a template and the manifest.
 """
 
+import base64
 import json
 import zlib
 from collections.abc import Iterator
@@ -75,9 +76,6 @@ def _estimate_compressed_size(chart: Chart, level: int) -> int:
 
 def _iter_release_payloads(chart: Chart) -> Iterator[bytes]:
     """Yield the payloads that Helm stores in a release, without the enclosing JSON syntax."""
-    # imported lazily: few releases are large enough to be measured
-    import base64
-
     for name, text in chart.files.items():
         # Helm stores the data of values.yaml, not its text
         if name != "values.yaml":

@@ -8,7 +8,7 @@ from typing import Any, NamedTuple, TextIO
 import click
 
 from chartgen.findings import Finding
-from chartgen.report import formats, json, terminal, text
+from chartgen.report import formats, terminal, text
 from chartgen.secrets.findings import redact_findings
 from chartgen.values.user_text import replace_nonprintable
 from chartgen.values.writing import write_file
@@ -104,6 +104,9 @@ class Output(NamedTuple):
 
     def write_json(self, findings: Sequence[Finding], **result: Any) -> None:
         """Write the result and the findings as JSON."""
+        # imported lazily: most runs print text
+        from chartgen.report import json
+
         self.write(json.format_findings(redact_findings(findings), **result))
 
     def is_color_enabled(self) -> bool:

@@ -1,5 +1,6 @@
 """The API server's cross-field validation. Each function validates one Kubernetes type."""
 
+import base64
 from collections.abc import Collection, Iterator, Mapping
 from typing import Any, Literal, NamedTuple
 
@@ -345,9 +346,6 @@ def check_config_data(data: Node) -> Iterator[ObjectFinding]:
 
 
 def _is_base64(text: str) -> bool:
-    # imported lazily: few charts have Secrets with `data`
-    import base64
-
     try:
         return base64.b64decode("".join(text.splitlines()), validate=True) is not None
     except ValueError:

@@ -3,6 +3,7 @@
 Helm parses YAML 1.1 with Go's yaml package and then converts it to JSON. This behavior was observed on Helm 4.
 """
 
+import base64
 import math
 import re
 from functools import lru_cache
@@ -93,9 +94,6 @@ def parse_tagged_scalar(text: str, tag: str) -> Scalar:
 
 
 def _decode_binary(text: str) -> str:
-    # imported lazily: `!!binary` is rare
-    import base64
-
     try:
         return base64.b64decode(text.replace("\n", "").replace("\r", ""), validate=True).decode()
     except UnicodeDecodeError:

@@ -66,6 +66,16 @@ def test_compressed_data_is_gzip(size: int) -> None:
     assert gzip.decompress(compress_gzip(data)) == data
 
 
+@pytest.mark.parametrize("size", [0, 1, 512, 8704, 8705])
+def test_archive_has_the_bytes_that_tarfile_writes(size: int) -> None:
+    expected = io.BytesIO()
+    with tarfile.open(fileobj=expected, mode="w", format=tarfile.USTAR_FORMAT) as tar:
+        member = tarfile.TarInfo("consul/file")
+        member.size = size
+        tar.addfile(member, io.BytesIO(b"x" * size))
+    assert gzip.decompress(archive.pack_chart("consul", {"file": "x" * size})) == expected.getvalue()
+
+
 def test_compressor_output_is_pinned() -> None:
     """Detect a libdeflate version that produces different bytes."""
     data = b"".join(f"{number % 97} consul {number * number % 1013}\n".encode() for number in range(20_000))

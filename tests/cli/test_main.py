@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 
+import chartgen
 from tests.support.commands import run_chartgen, run_process
 from tests.support.paths import ROOT
 
@@ -288,22 +289,34 @@ NOT_IN_A_CHECK = {
     "chartgen.discovery.classify",
     "chartgen.impact",
     "chartgen.manifests.strict_schemas",
+    "chartgen.network",
     "chartgen.project.build",
     "chartgen.project.fleet",
     "chartgen.project.patterns",
     "chartgen.project.reader",
     "chartgen.publishing",
+    "chartgen.render.extensions",
+    "chartgen.report.json",
+    "chartgen.schema.removed",
     "chartgen.transforms.images",
     "chartgen.transforms.patch_files",
+    "chartgen.validation.schema_errors",
     "chartgen.validation.unknown_keys",
+    "chartgen.validation.value_hints",
+    "chartgen.values.set_flag",
+    "decimal",
     "http.client",
+    "jinja2.ext",
     "jsonschema",
     "jsonschema_rs",
+    "traceback",
 }
 
 
 @pytest.mark.parametrize("flags", [[], ["-f"], ["--strict", "-f"]], ids=" ".join)
 def test_check_imports_only_what_it_needs(flags):
+    # recompile the templates of this checkout if they are stale
+    chartgen.compile({})
     done = subprocess.run(
         [sys.executable, "-X", "importtime", "-m", "chartgen", "check", *flags, str(ROOT / "examples/quickstart.yaml")],
         capture_output=True, text=True, timeout=60,
@@ -312,6 +325,18 @@ def test_check_imports_only_what_it_needs(flags):
     imported = {line.rpartition("|")[2].strip() for line in done.stderr.splitlines() if "import time" in line}
     assert "chartgen.compiler.pipeline" in imported
     assert imported & NOT_IN_A_CHECK == set()
+
+
+def test_exit_handlers_run_and_their_output_is_flushed() -> None:
+    program = (
+        "import atexit\n"
+        "from chartgen.__main__ import main\n"
+        "from chartgen.cli import commands\n"
+        "commands.run_command = lambda _: atexit.register(print, 'cleaned up', end='') and 1\n"
+        "main([])\n"
+    )
+    done = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, timeout=60)
+    assert (done.returncode, done.stdout) == (1, "cleaned up")
 
 
 def test_ctrl_c_during_startup_exits_with_130() -> None:

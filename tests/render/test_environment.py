@@ -1,8 +1,12 @@
 """The Jinja environments: indentation of standalone expressions, and Helm templates as text."""
 
 import yaml12
+from jinja2 import meta, nodes
 
-from chartgen.render import environment
+from chartgen import schema
+from chartgen.render import context, environment
+from chartgen.schema import bundled_paths
+from chartgen.schema.facts import Facts
 
 PORTS = """\
 {% macro ports(names) %}
@@ -45,3 +49,15 @@ def test_helm_syntax_is_kept_in_text_and_escaped_in_values() -> None:
         "  {{ .Release.Name }}\n[[ value ]], [[ nothing ]]\n"
     )
     assert template.render(value="a {{ b }}\nc", nothing=None) == '  {{ .Release.Name }}\na {{ "{{" }} b }}\nc, \n'
+
+
+def test_shared_macros_use_no_variables_of_their_importers() -> None:
+    """A chart imports each file in `_macros/` once, with only the variables that all templates have."""
+    view = schema.create_values_view(schema.load_defaults())
+    available = context.build_template_context(view, Facts(view)).keys()
+    files = [*(bundled_paths.TEMPLATES / "_macros").glob("*.j2")]
+    assert files
+    for file in files:
+        template = environment.get_shared_environment().parse(file.read_text(encoding="utf-8"))
+        assigned = {name.name for name in template.find_all(nodes.Name) if name.ctx == "store"}
+        assert meta.find_undeclared_variables(template) - assigned - available == set(), file.name
