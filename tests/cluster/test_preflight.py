@@ -158,8 +158,10 @@ def test_owned_objects_and_missing_namespace_then_deleted_crds(operator: Operato
             api.apply(data)
         paths = [api.paths(data, NAMESPACE)[1] for data in objects]
         operator.values = {**SERVERS_ONLY}
-        assert operator.run_preflight().keys() == {"crd-in-use"}
-        for_first, _ = sorted(operator.report["diagnostics"], key=lambda finding: finding["message"])
+        operator.run_preflight()
+        errors = [finding for finding in operator.report["diagnostics"] if finding["severity"] == "error"]
+        assert [finding["code"] for finding in errors] == ["crd-in-use"] * 2
+        for_first = next(finding for finding in errors if "meshservices" in finding["message"])
         operator.follow_hint(for_first)
         operator.upgrade()
         wait_until(lambda: not api.get(paths[1]))
