@@ -38,6 +38,8 @@ def guess_value_path(document: Document, path: KeyPath, field_value: Any, user: 
         if (
             is_name_match
             or (_is_key_suffix_of_field(candidate_path[-1], field) and value == field_value)
+            # as in `nodePort.http`
+            or (candidate_path[-2:-1] == (field,) and value == field_value)
             or _has_field_value(value, field, field_value)
         ):
             component = re.sub(r"[A-Z]", lambda match: "-" + match[0].lower(), str(candidate_path[0]))

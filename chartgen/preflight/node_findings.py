@@ -101,15 +101,16 @@ class Reporter:
 
     def _report_shortage(self, rollout: Rollout, placement: Placement, message: str, action: str) -> Finding:
         requests = placement.pod.requests
-        excluded = {node for node, obstacle in placement.obstacles.items() if obstacle.kind != "resources"}
-        usable = [free for node, free in placement.free.items() if node not in excluded]
-        short = {each.subject for each in placement.obstacles.values() if each.kind == "resources"}
-        names = sorted(short or requests.keys() - {"pods"})
+        # the most that is left on the nodes that lack each resource
+        left: Counter[str] = Counter()
+        for node, obstacle in placement.obstacles.items():
+            if obstacle.kind == "resources":
+                left[obstacle.subject] = max(left[obstacle.subject], placement.free[node][obstacle.subject])
+        names = sorted((left or requests).keys() - {"pods"})
         details = [
-            f"each pod requests {format_amount(name, requests[name])} of {name}, and the most that a node has left is "
-            f"{format_amount(name, max(0, *(free[name] for free in usable)))}"
+            f"each pod requests {name}: {format_amount(name, requests[name])}"
+            + (f", but these nodes have at most {format_amount(name, left[name])} left" if left else "")
             for name in names
-            if name != "pods"
         ]
         reasons = "; ".join(filter(None, (_count_obstacles(placement.obstacles.values()), *details)))
         location = rollout.locate(self.installation, *((*_REQUESTS, "requests", name) for name in names), _REQUESTS)

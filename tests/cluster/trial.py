@@ -155,10 +155,11 @@ class Trial:
                 yield event["message"]
 
     def uninstall(self) -> None:
-        """Remove the release with its Jobs, pods and PVCs."""
+        """Remove the release with its Jobs, pods and PVCs, and all Secrets of its namespace."""
         with suppress(HelmFailed):
             self.cluster.helm.run("uninstall", RELEASE, "--namespace", self.namespace, "--no-hooks")
         self._delete_workloads()
+        self.api.request(f"/api/v1/namespaces/{self.namespace}/secrets", "DELETE")
         self._wait_for_quotas()
 
     def remove(self) -> None:

@@ -79,14 +79,21 @@ def _has_privileged_init_containers(installation: Installation) -> bool:
 def check_mesh_namespaces(installation: Installation, cluster: Snapshot) -> Iterator[Finding]:
     """Report namespaces that will reject the init container of transparent proxy."""
     settings = installation.get_value("connectInject")
-    for namespace in cluster.list_objects("Namespace"):
-        name, labels = namespace["metadata"]["name"], _get_labels(namespace)
-        if labels.get(_ENFORCE, "privileged") == "privileged" or not _is_in_mesh(installation, name, labels):
-            continue
+    restricted = {
+        name: labels
+        for name, labels in (
+            (data["metadata"]["name"], _get_labels(data)) for data in cluster.list_objects("Namespace")
+        )
+        if labels.get(_ENFORCE, "privileged") != "privileged" and _is_in_mesh(installation, name, labels)
+    }
+    pods = defaultdict(list)
+    for pod in filter(rollouts.is_active, cluster.list_objects("Pod") if restricted else ()):
+        pods[pod["metadata"]["namespace"]].append(pod)
+    for name, labels in restricted.items():
         is_redirected = _parse_flag(labels.get(_TRANSPARENT_PROXY), settings["transparentProxy"]["defaultEnabled"])
         affected = [
             pod["metadata"]["name"]
-            for pod in filter(rollouts.is_active, cluster.list_objects("Pod", name))
+            for pod in pods[name]
             if _parse_flag(get_map(pod["metadata"], "annotations").get(_INJECT), settings["default"])
             and _parse_flag(get_map(pod["metadata"], "annotations").get(_TRANSPARENT_PROXY), is_redirected)
         ]

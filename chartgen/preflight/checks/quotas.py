@@ -14,6 +14,7 @@ from chartgen.preflight.checklist import check
 from chartgen.preflight.installation import Installation, Location
 from chartgen.preflight.rollouts import Rollout
 from chartgen.preflight.snapshot import KubernetesObject, Query, Snapshot
+from chartgen.render.document import AFTER, BEFORE, get_install_order
 
 # the quota names that make every container state a request or limit
 _REQUIRED_FIELDS = {
@@ -124,8 +125,10 @@ def _measure_pods(cluster: Snapshot, covered: Sequence[Rollout], quota: Kubernet
 def _add_objects(demand: _Demand, installation: Installation, cluster: Snapshot, namespace: str) -> _Demand:
     """Add the demand of everything but pods."""
     lasting: Amounts = Counter()
-    # Helm deletes these hooks when they have succeeded
+    # what may be needed for a while, such as the hooks that Helm deletes when they have succeeded
     temporary: Amounts = Counter()
+    # the greatest usage of one such hook, by phase
+    hooks: dict[int, Amounts] = {BEFORE: Counter(), AFTER: Counter()}
     for data in (data for data in installation.objects if installation.get_namespace(data) == namespace):
         kind, _, name = installation.make_query(data)
         if kind in ("Pod", "PersistentVolumeClaim"):
@@ -133,7 +136,12 @@ def _add_objects(demand: _Demand, installation: Installation, cluster: Snapshot,
         live = cluster.get_object(kind, name, namespace)
         usage = quota_usage.measure_object(data) - (quota_usage.measure_object({**data, **live}) if live else Counter())
         policy = get_map(data["metadata"], "annotations").get("helm.sh/hook-delete-policy", "")
-        (temporary if "hook-succeeded" in policy or kind == "Job" else lasting).update(usage)
+        phase = get_install_order(data, upgrade=bool(installation.existing))[0]
+        if "hook-succeeded" in policy and phase in hooks:
+            temporary += usage
+            hooks[phase] |= usage
+        else:
+            lasting += usage
     for volume in (volume for volume in installation.requirements.volumes if volume.namespace == namespace):
         new = [name for name in volume.claims if not cluster.get_object("PersistentVolumeClaim", name, namespace)]
         lasting += _multiply(quota_usage.measure_claim(volume.spec, _find_default_class(cluster)), len(new))
@@ -149,9 +157,8 @@ def _add_objects(demand: _Demand, installation: Installation, cluster: Snapshot,
             temporary += secret
         elif not cluster.get_object(each.kind, each.name, namespace):
             lasting += secret
-    return _Demand(
-        Counter({**demand.least, **lasting}), demand.most + lasting + temporary, demand.created | lasting.keys()
-    )
+    least = (lasting + hooks[AFTER]) | hooks[BEFORE]
+    return _Demand(Counter({**demand.least, **least}), demand.most + lasting + temporary, demand.created | least.keys())
 
 
 def _find_default_class(cluster: Snapshot) -> str:

@@ -36,6 +36,18 @@ def test_exceeded_quota_is_irrelevant_if_nothing_of_its_kind_is_created():
     assert run_check(check_quotas, SERVER, [quota]).status == "passed"
 
 
+@pytest.mark.parametrize(
+    ("acls", "limit", "status"),
+    [("false", "0", "failed"), ("false", "1", "passed"), ("true", "1", "failed"), ("true", "2", "passed")],
+)
+def test_job_quota_counts_one_hook_at_a_time(acls, limit, status):
+    values = (
+        SERVER
+        + f"global: {{tls: {{enabled: true}}, gossipEncryption: {{autoGenerate: true}}, acls: {{manageSystemACLs: {acls}}}}}"
+    )
+    assert run_check(check_quotas, values, [make_quota({"count/jobs.batch": limit})]).status == status
+
+
 def test_missing_resources_are_not_reported_if_limit_ranges_are_unreadable():
     outcome = run_check(check_quotas, SERVER, [make_quota({"cpu": "9"})], forbidden=["LimitRange"])
     assert (outcome.status, outcome.findings) == ("not checked", ())
@@ -97,6 +109,11 @@ def test_cni_plugin_makes_the_init_container_unprivileged():
 def test_unusual_node_port_is_a_warning_unless_the_cluster_uses_that_range():
     assert run_check(check_node_ports, NODE_PORT % 8500).status == "warning"
     assert run_check(check_node_ports, NODE_PORT % 8500, [make_service("low", node_port=80)]).status == "passed"
+
+
+def test_taken_node_port_is_reported_at_its_value():
+    (finding,) = run_check(check_node_ports, NODE_PORT % 30000, [make_service("web", node_port=30000)]).findings
+    assert finding.hint == "set ui.service.nodePort.http: 30001, which is free"
 
 
 def test_service_keeps_its_own_node_port():
