@@ -1,6 +1,7 @@
 """Stand in for the parts of a cluster that the control plane lacks: kubelets, a storage driver and a load balancer."""
 
 import ipaddress
+import re
 import threading
 from collections.abc import Iterator
 from contextlib import suppress
@@ -122,7 +123,7 @@ def _get_path(resource: str, data: Object) -> str:
 
 
 def list_inputs(spec: Object) -> Iterator[tuple[str, str, list[str]]]:
-    """Yield the kind, name and keys of each Secret and ConfigMap without which a kubelet does not start a pod."""
+    """Yield the kind, name and keys of each Secret and ConfigMap without which a pod cannot run."""
     containers = [*(spec.get("initContainers") or ()), *spec["containers"]]
     # a kubelet ignores volumes that no container mounts
     mounted = {mount["name"] for container in containers for mount in container.get("volumeMounts") or ()}
@@ -133,6 +134,13 @@ def list_inputs(spec: Object) -> Iterator[tuple[str, str, list[str]]]:
     for container in containers:
         sources += [variable.get("valueFrom") or {} for variable in container.get("env") or ()]
         sources += container.get("envFrom") or ()
+    # the ACL Job reads this Secret through the API
+    command = " ".join(word for container in containers for word in container.get("command") or ())
+    token = re.search(
+        r"-bootstrap-token-secret-name=\W?([\w.-]+).*?-bootstrap-token-secret-key=\W?([\w.-]+)", command, re.S
+    )
+    if token and "-secrets-backend=kubernetes" in command:
+        yield "Secret", token[1], [token[2]]
     for source in sources:
         for field, reference in source.items():
             if field.startswith(("secret", "configMap")) and not reference.get("optional"):

@@ -3,6 +3,8 @@
 from collections.abc import Iterator
 from pathlib import Path
 
+import pytest
+
 import chartgen
 from tests.cluster.trial import RELEASE, Object, start_trial
 from tests.support import compiled
@@ -30,15 +32,16 @@ def list_platform_objects(chart: chartgen.Chart) -> Iterator[Object]:
     """Yield what the example expects other products to have installed."""
     if chart.values["global"]["secretsBackend"]["vault"]["enabled"]:
         yield VAULT_INJECTOR
-    if existing := chart.values["global"]["crds"]["existing"]:
-        yield from (data for _, data in chartgen.compile({}).objects() if data["metadata"]["name"] in existing)
+    if chart.values["global"]["crds"]["existing"] or chart.values["global"]["openshift"]["enabled"]:
+        own = {data["metadata"]["name"] for _, data in chart.objects()}
+        for _, data in chartgen.compile({}).objects():
+            if data["metadata"]["name"].endswith(".gateway.networking.k8s.io") and data["metadata"]["name"] not in own:
+                yield data
 
 
-def test_examples_pass_without_a_finding(cluster: Cluster, tmp_path: Path) -> None:
-    findings = {}
-    for path in compiled.EXAMPLES:
-        chart = chartgen.compile(path)
-        with start_trial(cluster, tmp_path, {}, [*list_platform_objects(chart)]) as trial:
-            prepare_cluster(cluster.api, chart, trial.namespace, RELEASE)
-            findings[path.stem] = [finding["message"] for finding in trial.predict(path)]
-    assert {name: messages for name, messages in findings.items() if messages} == {}
+@pytest.mark.parametrize("path", compiled.EXAMPLES, ids=lambda path: path.stem)
+def test_example_passes_without_a_finding(cluster: Cluster, path: Path, tmp_path: Path) -> None:
+    chart = chartgen.compile(path)
+    with start_trial(cluster, tmp_path, {}, [*list_platform_objects(chart)]) as trial:
+        prepare_cluster(cluster.api, chart, trial.namespace, RELEASE)
+        assert [finding["message"] for finding in trial.predict(path)] == []

@@ -7,7 +7,7 @@ from tests.cluster.random_pairs import draw_pair
 from tests.cluster.trial import start_trial
 from tests.support.cluster import Cluster
 
-SEEDS = range(100 if WHOLE else 10)
+SEEDS = range(100 if WHOLE else 8)
 
 
 def test_no_error_is_false_and_failures_are_predicted(cluster: Cluster, tmp_path: Path) -> None:

@@ -1,22 +1,23 @@
 """Prepare a cluster for a chart, and verify the installed objects."""
 
 import re
-from collections.abc import Iterator
-from itertools import chain
+from functools import cache
 from typing import Any
 from uuid import uuid4
 
 import chartgen
+from chartgen.chart.requirements import SecretRequirement, derive_requirements
 from chartgen.kubernetes.pod_template import get_pod_spec
 from chartgen.values import tree
 from tests.cluster.api import NAMES, Api
 from tests.cluster.infrastructure import DEFAULT_NODES, NODES, make_node, make_storage_class, set_infrastructure
 from tests.cluster.kept import find_dropped_fields, normalize_as_stored
-from tests.cluster.simulated_programs import list_created_secrets, make_certificate, make_gossip_key
-from tests.cluster.simulation import list_inputs
+from tests.cluster.simulated_programs import make_certificate, make_gossip_key
 from tests.support.cluster import Cluster
 
 RELEASE = "mesh"
+# one CA for all Secrets, so that keys match their certificates
+_make_authority = cache(make_certificate)
 _ZONE = "topology.kubernetes.io/zone"
 # the most diverse examples; with WHOLE, all examples and compiled sets run
 USUAL = ("client-in-cluster-join", "federation-primary", "gateways", "monitoring", "network-policies", "secure", "sync-catalog",
@@ -44,9 +45,11 @@ def prepare_cluster(api: Api, chart: chartgen.Chart, namespace: str, release: st
         if not name.startswith("system-"):
             metadata = {"name": name}
             api.apply({"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": metadata, "value": 1})
-    for data in _make_inputs(objects, specs):
-        api.make_namespace(namespace)
-        api.apply(data, namespace)
+    with chart.target.use_consul():
+        secrets = derive_requirements(objects, chart.values, release, namespace).prerequisite_secrets
+    for secret in secrets:
+        api.make_namespace(secret.namespace)
+        api.apply(_make_prerequisite(secret), secret.namespace)
 
 
 def _get_required_labels(spec: dict[str, Any]) -> dict[str, str]:
@@ -62,23 +65,16 @@ def _get_required_labels(spec: dict[str, Any]) -> dict[str, str]:
     return {key: value for key, value in labels.items() if key not in DEFAULT_NODES[0]["metadata"]["labels"]}
 
 
-def _make_inputs(objects: list[dict[str, Any]], specs: list[dict[str, Any]]) -> Iterator[dict[str, Any]]:
-    """Yield the Secrets and ConfigMaps that the pods need and that neither the chart nor its containers create."""
-    created = {(data["kind"], data["metadata"]["name"]) for data in objects} | {("ConfigMap", "kube-root-ca.crt")}
-    created |= {("Secret", name) for spec in specs for name, _ in list_created_secrets(spec)}
-    needed: dict[tuple[str, str], set[str]] = {}
-    for kind, name, keys in chain.from_iterable(map(list_inputs, specs)):
-        if (kind, name) not in created and not name.endswith("-webhook-cert"):
-            needed.setdefault((kind, name), set()).update(keys)
-    certificate, private_key = make_certificate()
+def _make_prerequisite(secret: SecretRequirement) -> dict[str, Any]:
+    """Return a Secret or ConfigMap with plausible content for each key."""
+    certificate, private_key = _make_authority()
     contents = {"gossip": make_gossip_key(), "json": "{}", "cakey|tls.key": private_key, "cacert|crt": certificate}
-    for (kind, name), keys in needed.items():
-        entries = {
-            key: next((text for pattern, text in contents.items() if re.search(pattern, key, re.I)), str(uuid4()))
-            for key in keys
-        }
-        field = "stringData" if kind == "Secret" else "data"
-        yield {"apiVersion": "v1", "kind": kind, "metadata": {"name": name}, field: entries}
+    entries = {
+        key.name: next((text for pattern, text in contents.items() if re.search(pattern, key.name, re.I)), str(uuid4()))
+        for key in secret.keys
+    }
+    field = "stringData" if secret.kind == "Secret" else "data"
+    return {"apiVersion": "v1", "kind": secret.kind, "metadata": {"name": secret.name}, field: entries}
 
 
 def make_namespaces(api: Api, chart: chartgen.Chart, namespace: str) -> None:
