@@ -86,7 +86,8 @@ class ValuesEnvironment(jinja2.Environment):
     """A Jinja environment in which `a.b` reads the key `b` of a map, even if `b` is also a method name."""
 
     code_generator_class = _OperatorCodeGenerator
-    call_function = staticmethod(operator.call)
+    # a built-in function, so it does not become a method
+    call_function: Any = operator.call
     concatenate = staticmethod(concatenate_strings)
     evaluate_or = staticmethod(lambda left, right: left or right())
     evaluate_conditional = staticmethod(lambda test, yes, no: yes() if test else no())
