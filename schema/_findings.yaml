@@ -368,7 +368,7 @@ crd-in-use:
   about: cluster
   text: >-
     The upgrade removes a CRD that still has objects. Kubernetes deletes all of them, in all namespaces.
-resource-not-synced:
+live-resource-not-synced:
   weight: unwise
   about: cluster
   text: >-

@@ -89,7 +89,7 @@ def check_resource_sync(installation: Installation, cluster: Snapshot) -> Iterat
         first = unsynced[0]
         describe = f"{cluster.kubectl} describe {first.kind.lower()}.{CONSUL_GROUP} {first.name}"
         yield Finding(
-            "resource-not-synced",
+            "live-resource-not-synced",
             f"Consul has not accepted these resources: {format_names(map(_format_name, unsynced))}",
             hint=suggest_command(
                 f"{describe} --namespace {first.namespace}" if first.namespace else describe,
