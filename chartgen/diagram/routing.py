@@ -38,20 +38,21 @@ class Router:
         """Find the path and label position of an arrow that prefers to attach `offset` pixels off center."""
         path = self._find_path(source, target, offset)
         label_rect = self._place_label(arrow, path)
-        self._add_line(path, _CROSSING)
+        # leaves room for the label of a parallel arrow
+        self._add_line(path, _CROSSING, margin=GRID * min(len(arrow.label), 2))
         self._arrow_points.update(path)
         self._obstacles.append(label_rect)
         self._add_text(label_rect)
         return PlacedArrow(arrow, [path[0], *_list_corners(path), path[-1]], arrow.label, label_rect)
 
-    def _add_line(self, points: Sequence[Point], crossing_cost: float) -> None:
-        """Make it expensive to run along a line, to run next to it, and to cross it."""
+    def _add_line(self, points: Sequence[Point], crossing_cost: float, margin: int = GRID) -> None:
+        """Make it expensive to run along a line, to run within `margin` of it, and to cross it."""
         for start, end in pairwise(points):
             is_horizontal = start[1] == end[1]
             for x, y in (start, end):
                 self._costs[(x, y), is_horizontal] += _OVERLAP / 2
                 self._costs[(x, y), not is_horizontal] += crossing_cost / 2
-                for side in (-GRID, GRID):
+                for side in range(-margin, margin + 1, GRID):
                     self._costs[(x, y + side) if is_horizontal else (x + side, y), is_horizontal] += _CLOSE_PASS / 2
 
     def _add_text(self, rect: Rect) -> None:

@@ -1,7 +1,6 @@
 """Render a self-contained HTML report about an installation or an upgrade."""
 
 import re
-from collections import Counter
 from collections.abc import Iterator, Sequence
 from functools import cache
 
@@ -30,6 +29,7 @@ from chartgen.values.user_text import replace_nonprintable
 
 # the cells of a row in a table
 Row = tuple[str, ...]
+_VALID = Verdict("safe", "The values are valid.")
 _OUTSIDE_THE_CHART = "set outside the chart"
 
 
@@ -45,7 +45,7 @@ def render_html_report(
         title=new.name if old is None else f"{old.name} → {new.name}",
         version=consul_versions.get_current_version().version,
         datacenter=datacenter,
-        verdict=_summarize_findings(findings) if difference is None else html_upgrade.build_verdict(difference),
+        verdict=_add_warnings(_VALID if difference is None else html_upgrade.build_verdict(difference), findings),
         procedures=[*_iter_secret_procedures(requirements, new, old), *html_upgrade.iter_procedures(difference)],
         diagrams=[Markup(render_svg(topology, old_topology, is_narrow=is_narrow)) for is_narrow in (False, True)],
         changes=html_upgrade.group_changed_objects(difference) if difference is not None else None,
@@ -88,13 +88,11 @@ def _format_command(text: str) -> Markup:
     return Markup().join(parts)
 
 
-def _summarize_findings(findings: Sequence[Finding]) -> Verdict:
-    """Return the verdict on values that compile."""
-    counts = Counter(finding.severity for finding in findings)
-    summary = requirements_text.join_words([f"{count} {name}{'s' * (count != 1)}" for name, count in counts.items()])
-    warnings = [finding.message for finding in findings if finding.severity == "warning"]
-    headline = f"The values are valid, with {summary}." if summary else "The values are valid."
-    return Verdict("caution" if warnings else "safe", headline, highlights=warnings)
+def _add_warnings(verdict: Verdict, findings: Sequence[Finding]) -> Verdict:
+    """Return the verdict with the warnings about the values, which always call for a review."""
+    warnings = [f"Warning: {finding.message}" for finding in findings if finding.severity == "warning"]
+    level = "caution" if warnings and verdict.level == "safe" else verdict.level
+    return verdict._replace(level=level, highlights=[*verdict.highlights, *warnings])
 
 
 def _iter_secret_procedures(

@@ -95,3 +95,9 @@ def test_credentials_in_addresses_are_not_shown(tmp_path: Path) -> None:
     )
     assert secret not in html
     assert "auto-join (aws)" in html and "metrics.example.com" in html
+
+
+def test_harmless_upgrade_with_a_warning_calls_for_a_review(tmp_path: Path) -> None:
+    values = "server: {replicas: 4}\n"
+    html = render_page(tmp_path, values, values)
+    assert "No differences" in html and "Review before you apply" in html and "Warning: " in html
