@@ -11,7 +11,6 @@ from chartgen.findings import Finding
 from chartgen.report import formats, terminal, text
 from chartgen.secrets.findings import redact_findings
 from chartgen.values.user_text import replace_nonprintable
-from chartgen.values.writing import write_file
 
 
 class Output(NamedTuple):
@@ -36,6 +35,9 @@ class Output(NamedTuple):
         elif self.parts is not None:
             self.parts.append(text)
         else:
+            # imported lazily: most runs print their result
+            from chartgen.values.writing import write_file
+
             # the file may be a pipe whose reader stops early, such as `head`
             with suppress(BrokenPipeError):
                 write_file(self.file, text.encode(errors="surrogateescape"))

@@ -7,7 +7,7 @@ from typing import Any, TypeAlias
 
 from chartgen import manifests, schema, values
 from chartgen.chart import Chart
-from chartgen.compiler import checks, recovery, stages, transform_stages
+from chartgen.compiler import checks, stages, transform_stages
 from chartgen.compiler.checks import CheckResult
 from chartgen.compiler.options import Options
 from chartgen.findings import Rejected, has_errors
@@ -59,6 +59,9 @@ def _run_stages(merged: values.MergedValues, loaded: LoadedValues, options: Opti
     """Validate merged values, and build their chart unless they have errors or are partly unknown."""
     checked = _validate_values(merged, loaded, options)
     if has_errors(checked.findings) or loaded.unreadable_paths:
+        # imported lazily: valid values need no recovery
+        from chartgen.compiler import recovery
+
         # there will be no chart, but one run should report as many errors as possible
         checked = checked.with_findings(recovery.check_remaining_values(checked, options))
     else:
@@ -87,6 +90,8 @@ def _build_chart(checked: CheckResult, options: Options) -> CheckResult:
         draft = stages.apply_baseline(draft, options)
         return stages.package_chart(draft, options)
     except (Rejected, InvalidValueError) as rejection:
+        from chartgen.compiler import recovery
+
         return checked._replace(findings=recovery.explain_render_failure(rejection, checked, options))
 
 

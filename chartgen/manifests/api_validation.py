@@ -189,15 +189,19 @@ def _check_object_names(
 def _iter_long_strings(limits: Iterable[tuple[str, int]]) -> Iterator[_LongString]:
     """Yield the strings that may exceed their length limit at install time."""
     for text, limit in limits:
-        fixed, count = len(text), 0
-        if PLACEHOLDER_START in text:
-            literal, placeholders = PLACEHOLDER.subn("", text)
-            fixed = len(literal)
-            if any("consul.fullname" in expression.text for expression in decode_placeholders(text)):
-                count = placeholders
+        fixed, count = _measure_string(text) if PLACEHOLDER_START in text else (len(text), 0)
         # the name prefix has at most 63 characters
         if fixed + 63 * count > limit:
             yield text, limit, fixed, count
+
+
+# cached, because the objects of a chart repeat the same names and labels
+@lru_cache(1000)
+def _measure_string(text: str) -> tuple[int, int]:
+    """Return a string's number of literal characters, and of placeholders if one of them is the name prefix."""
+    literal, placeholders = PLACEHOLDER.subn("", text)
+    has_prefix = any("consul.fullname" in expression.text for expression in decode_placeholders(text))
+    return len(literal), placeholders if has_prefix else 0
 
 
 def _find_name_source(text: str, effective: Mapping[str, Any]) -> KeyPath:

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from chartgen import bundle, schema
-from chartgen.kubernetes import image_name, images
+from chartgen.kubernetes import image_name
 from chartgen.kubernetes.accessors import get_map
 from chartgen.schema import consul_versions
 from chartgen.target import TargetCandidate, TargetOrigin
@@ -58,12 +58,17 @@ def inspect_manifests(objects: Sequence[Mapping[str, Any]]) -> TargetCandidate:
 
 def find_consul_version(objects: Iterable[Mapping[str, Any]]) -> str | None:
     """Return the newest Consul version among the objects' images, supported or not, or None if there is none."""
+    # imported lazily: a check of values has no objects to inspect
+    from chartgen.kubernetes import images
+
     versions = (parse_consul_version(use.image) for data in objects for use in images.find_images(data))
     return max(filter(None, versions), key=consul_versions.parse_version_number, default=None)
 
 
 def find_control_plane_version(objects: Iterable[Mapping[str, Any]]) -> str | None:
     """Return the Consul version of the newest control plane image in the objects, or None if there is none."""
+    from chartgen.kubernetes import images
+
     control_plane = bundle.load_table("versions")["images"]["control_plane"]["names"]
     used = {use.image for data in objects for use in images.find_images(data)}
     versions = (parse_consul_version(image) for image in used if image_name.get_short_name(image) in control_plane)
