@@ -80,7 +80,7 @@ def test_plain_text_has_no_markup() -> None:
 
 def test_chart_readme_shows_values_literally() -> None:
     values = {"global": {"datacenter": "a`b|c"}}
-    text = readme.format_readme(chartgen.compile({}).chart_yaml, "chartgen build", values, [], ())
+    text = readme.format_readme(chartgen.compile({}).chart_yaml, "chartgen build", values, [], (), None)
     assert '| `global.datacenter` | ``"a`b\\|c"`` |\n' in text
 
 
