@@ -12,7 +12,7 @@ from chartgen.impact.object_diff import Change
 from chartgen.impact.servers import read_servers
 from chartgen.impact.steps import Advice
 from chartgen.schema import consul_versions
-from chartgen.target.inputs import find_control_plane_version, parse_consul_version
+from chartgen.target.inputs import find_consul_version, find_control_plane_version, parse_consul_version
 
 _ABOUT = "Consul version of the chart"
 _SOURCE = "Consul on Kubernetes version compatibility"
@@ -67,6 +67,15 @@ def check_chart_consul_version(changes: Sequence[Change], old: ReleaseState, new
             f"Build with --consul {change.old} to keep the current version, or unpin global.imageK8S"
         )
         yield Advice("loses-data", _ABOUT, reason, (), _SOURCE, "runs the control plane of another Consul version")
+
+
+def find_running_version(state: ReleaseState) -> str | None:
+    """Return the newer Consul version of the servers and the control plane, or else that of any other workload.
+
+    An extra manifest, such as a snapshot CronJob, may run the CLI of another version.
+    """
+    versions = filter(None, (_find_server_version(state), find_control_plane_version(state.objects)))
+    return max(versions, key=consul_versions.parse_version_number, default=None) or find_consul_version(state.objects)
 
 
 def _find_chart_change(changes: Sequence[Change], old: ReleaseState, new: ReleaseState) -> ConsulChange | None:

@@ -11,7 +11,7 @@ from chartgen import bundle, schema
 from chartgen.chart import Chart
 from chartgen.diff import compare_objects, diff_build_flags
 from chartgen.diff.advice_details import complete_advice
-from chartgen.diff.consul_change import check_chart_consul_version, find_consul_change
+from chartgen.diff.consul_change import check_chart_consul_version, find_consul_change, find_running_version
 from chartgen.diff.difference import UpgradeDiff
 from chartgen.diff.release_values import advise_on_rejected_values
 from chartgen.diff.state import ReleaseState
@@ -23,7 +23,6 @@ from chartgen.rules.image_versions import is_enterprise_image
 from chartgen.schema import consul_versions
 from chartgen.schema.facts import Facts
 from chartgen.target import Target
-from chartgen.target.inputs import find_consul_version
 from chartgen.transforms import Baseline
 from chartgen.values import tree
 
@@ -59,7 +58,7 @@ def assess_baseline_upgrade(baseline: Baseline, chart: Chart) -> UpgradeDiff:
 
 def _advise_on_consul_versions(old: ReleaseState, new: ReleaseState) -> Iterator[Advice]:
     """Yield advice for each Consul version that the upgrade enters or the rollback leaves."""
-    versions = [find_consul_version(state.objects) for state in (old, new)]
+    versions = [find_running_version(state) for state in (old, new)]
     if versions[0] is None or versions[1] is None:
         return
     first, last = consul_versions.parse_version_number(versions[0]), consul_versions.parse_version_number(versions[1])
