@@ -31,7 +31,7 @@ runbook_exclusions:
 migration_jobs: [connect-inject-multiport-conversion, apply-manifests-in-pvc]
 
 advice:
-  # the next three rows are chosen by `chartgen/diff/release_values.py`
+  # the next four rows are chosen by `chartgen/diff/release_values.py`
   rejected-values: &rejected-values
     consequence: refused
     about: values of the release
@@ -56,6 +56,16 @@ advice:
     - *keep-values
     - text: "Otherwise, copy only $kept from the release's values to FILE, complete any other steps that come before the upgrade, and upgrade:"
       run: [$command]
+
+  install-values-removed:
+    consequence: restarts
+    label: needs an operator
+    about: values of the release
+    reason: $keys can no longer be set at install time, so Helm will reject the upgrade of a release that overrides the baked-in value
+    steps:
+    - Bake the release's value of $keys into the chart, and remove it from the release's values.
+    - To check a release, pass its values (`helm get values`) with --install-values.
+    source: "Helm: helm upgrade, “--reset-values”"
 
   servers-removed:
     consequence: loses-data
@@ -170,8 +180,8 @@ advice:
     source: "Consul: Consensus protocol, “Deployment table”; Disaster recovery"
 
   fewer-servers:
-    consequence: restarts
-    label: *operator
+    consequence: loses-data
+    label: needs an operator and may lose quorum
     about: number of servers
     reason: several servers will leave at once, while the remaining $new restart. Remove one server at a time
     steps: []

@@ -904,6 +904,13 @@ unsafe-fix:
   hint: >-
     if the release is not installed yet, pass --unsafe-fixes. Otherwise, delete an ignored key to keep the release as it
     is, or edit a copy of the file and compare both with `chartgen diff` to get the upgrade steps
+unsafe-rollback:
+  weight: note
+  about: chart
+  text: >-
+    `chartgen fix` or `chartgen migrate` applied an edit that is safe to deploy but not to roll back, such as adding
+    servers.
+  hint: if the release is running, compare the old and new values with `chartgen diff` before you upgrade
 needs-newer-chart:
   weight: note
   about: chart

@@ -116,6 +116,8 @@ instead:
   server.persistence: &disks
     why: servers always use PVCs, configured by server.storage and server.storageClass
   persistence: *disks
+  partitionInit:
+    why: the partition-init Job runs whenever global.adminPartitions.enabled is true in a release without servers
   serviceAccount: &accounts
     why: >-
       each component has its own ServiceAccount, annotated through keys such as server.serviceAccount

@@ -30,7 +30,7 @@ from chartgen.compiler.options import Options
 from chartgen.discovery import classify, parent_values
 from chartgen.discovery.snapshot import Snapshot
 from chartgen.discovery.walk import is_project_directory
-from chartgen.findings import Finding, Rejected, Span, flatten_findings, has_errors
+from chartgen.findings import Finding, Rejected, Span, flatten_findings, format_path, has_errors
 from chartgen.findings.hints import format_file_command
 from chartgen.project import BuildFile
 from chartgen.rewrite import fix as fixes
@@ -150,9 +150,11 @@ def fix(
         if not checker.is_undeclared(name) or not (version or has_errors(remaining)):
             return new_text, fixed, remaining
         findings = checker.check_undeclared_file(new_text, name, options)
-        return new_text, fixed, [*findings, *(finding for finding in remaining if finding.code == fixes.UNSAFE_FIX)]
+        return new_text, fixed, [*findings, *(finding for finding in remaining if finding.code in fixes.EDIT_NOTES)]
 
-    return _edit_files(paths, edit, output, only_diff=only_diff, alone=not others, earlier=results)
+    return _edit_files(
+        paths, edit, output, only_diff=only_diff, alone=not others, earlier=results, explains_unfixed=True
+    )
 
 
 @command()
@@ -374,14 +376,18 @@ def _edit_files(
     alone: bool,
     earlier: Sequence[DeploymentEdits] = (),
     recheck: FileRechecker | None = None,
+    explains_unfixed: bool = False,
 ) -> int:
     """Edit files, print the changes and the remaining findings, and return the exit code.
 
     `earlier` holds the deployment edits that were already made. They count toward the totals and the exit code.
+    `explains_unfixed` adds why suggested keys were not applied.
     """
     unreadable: list[Finding] = []
     all_fixed = [finding for edits in earlier for finding in edits.fixed]
-    all_remaining = [finding for edits in earlier for finding in edits.remaining if finding.code != fixes.UNSAFE_FIX]
+    all_remaining = [
+        finding for edits in earlier for finding in edits.remaining if finding.code not in fixes.EDIT_NOTES
+    ]
     for file in paths:
         try:
             fixed, remaining = _edit_file(file, edit, output, only_diff=only_diff, alone=alone, recheck=recheck)
@@ -393,7 +399,12 @@ def _edit_files(
             output.info(f"{prefix}{'would fix' if only_diff else 'fixed'}: {_describe_applied_fix(finding)}")
         output.warn([finding for finding in remaining if not _is_pinned_chart_error(finding)])
         all_fixed += fixed
-        all_remaining += [finding for finding in remaining if finding.code not in (fixes.UNSAFE_FIX, "upgrade-step")]
+        all_remaining += [finding for finding in remaining if finding.code not in (*fixes.EDIT_NOTES, "upgrade-step")]
+    if explains_unfixed and (keys := _list_suggested_keys(all_remaining)):
+        output.info(
+            f"not fixed: {', '.join(keys)}. The suggested key is a guess, or the value may not be valid there; "
+            "check the suggestion and edit the file by hand"
+        )
     if earlier or len(paths) > len(unreadable):
         output.info(
             f"{len(all_fixed)} fixable, {len(all_remaining)} remaining; no files were changed"
@@ -405,6 +416,12 @@ def _edit_files(
     if unreadable:
         raise Rejected(unreadable)
     return int(has_errors(all_remaining) or (only_diff and bool(all_fixed)))
+
+
+def _list_suggested_keys(findings: Sequence[Finding]) -> list[str]:
+    """Return the unknown keys that have a suggestion but no automatic fix."""
+    keys = (format_path(finding.path) for finding in flatten_findings(findings) if finding.meant and not finding.fix)
+    return [*dict.fromkeys(keys)]
 
 
 def _is_pinned_chart_error(finding: Finding) -> bool:
@@ -436,7 +453,7 @@ def _edit_file(
         return (), ()
     after, fixed, remaining = _edit_text(before, file, edit, output.info, alone=alone)
     if recheck and not is_stdin and (findings := recheck(after, file)) is not None:
-        notes = [finding for finding in remaining if finding.code in (fixes.UNSAFE_FIX, *_UPGRADE_ADVICE)]
+        notes = [finding for finding in remaining if finding.code in (*fixes.EDIT_NOTES, *_UPGRADE_ADVICE)]
         # the upgrade steps take the place of the finding that suggests `migrate`
         remaining = [*(finding for finding in findings if finding.code != "chart-outdated"), *notes]
     if is_stdin and not only_diff:
@@ -488,7 +505,7 @@ def _edit_subcharts(
         new_text, applied, remaining = edit(subchart_text, name)
         # their lines are those of the extracted text
         whole_file = (Span(name, 0, 0),)
-        notes.extend(replace(finding, spans=whole_file) for finding in remaining if finding.code == fixes.UNSAFE_FIX)
+        notes.extend(replace(finding, spans=whole_file) for finding in remaining if finding.code in fixes.EDIT_NOTES)
         notes.extend(finding for finding in remaining if finding.code in (NEEDS_NEWER_CHART, *_UPGRADE_ADVICE))
         return new_text, applied
 

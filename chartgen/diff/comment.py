@@ -128,7 +128,8 @@ def _format_impact_row(impact: Impact) -> str:
     change = impact.change
     field_causes = dict.fromkeys(cause for field in change.fields if field.changes_behavior for cause in field.causes)
     causes = _escape_comment_text(format_causes(change.causes or field_causes))
-    reason = escape_table_cell(impact.effects[0].reason)
+    first, *others = impact.effects
+    reason = escape_table_cell("; ".join([first.reason, *(other.reason for other in others if other.needs_operator)]))
     outcome = f"**{CONSEQUENCE_LABELS[impact.consequence]}**" + (f": {reason}" if reason else "")
     return f"| {change.what} | {_escape_comment_text(change.title)} | {outcome} | {causes} |"
 

@@ -28,6 +28,7 @@ CONSEQUENCE_LABELS: Mapping[Consequence, str] = {
     "reloads": "no restart",
     "nothing": "no effect",
 }
+NEEDS_OPERATOR = "needs an operator"
 # the same labels, phrased to follow "the upgrade"
 _UPGRADE_PHRASES: Mapping[Consequence, str] = {
     "refused": "will be rejected",
@@ -71,6 +72,23 @@ class UpgradeDiff:
             if impact.consequence in HARMFUL_CONSEQUENCES
         )
         return next(chain(consul_reasons, object_reasons), "")
+
+    @property
+    def operator_reason(self) -> str:
+        """The main reason why the upgrade must not run unattended, with its first step; "" if there is none."""
+        if self.harm_reason:
+            return self.harm_reason
+        advice = [item for item in sort_by_severity(self.advice) if item.consequence != "nothing"]
+        # a risk in the upgrade matters more than a risk in its rollback
+        if main := min(advice, key=lambda item: item.is_rollback_only, default=None):
+            return main.summary
+        reasons = (
+            f"{impact.change.title}: {effect.reason}"
+            for impact in self.impacts
+            for effect in impact.effects
+            if effect.needs_operator
+        )
+        return next(reasons, "")
 
     @property
     def upgrade_path(self) -> tuple[str, ...]:
@@ -147,7 +165,10 @@ def _format_headline(difference: UpgradeDiff, shown: Sequence[Impact]) -> str:
         advice.label or _UPGRADE_PHRASES[worst] for advice in difference.advice if advice.consequence == worst
     ]
     kubernetes_labels = [_UPGRADE_PHRASES[worst] for impact in difference.impacts if impact.consequence == worst]
-    *others, last = dict.fromkeys((*consul_labels, *kubernetes_labels))
+    # a harmful consequence or the label of advice already says that the upgrade cannot run unattended
+    is_stated = difference.harm_reason or any(item.label for item in difference.advice if item.consequence == worst)
+    operator_labels = [NEEDS_OPERATOR] if difference.operator_reason and not is_stated else []
+    *others, last = dict.fromkeys((*operator_labels, *consul_labels, *kubernetes_labels))
     sentences = [", ".join(parts), f"The upgrade {', '.join(others)}{' and ' if others else ''}{last}"]
     if difference.bump:
         sentences.append(f"The chart needs a new {difference.bump} version")
@@ -204,6 +225,7 @@ def serialize_diff(difference: UpgradeDiff) -> dict[str, Any]:
         "new": difference.new,
         "consequence": difference.consequence,
         "bump": difference.bump,
+        **({"needsOperator": difference.operator_reason} if difference.operator_reason else {}),
         "changes": [_serialize_impact(impact) for impact in difference.impacts],
         "consul": [_serialize_advice(advice) for advice in sort_by_severity(difference.advice)],
         "flags": [{"flag": flag.name, "old": flag.old, "new": flag.new} for flag in difference.flags],

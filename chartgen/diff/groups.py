@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from typing import Any, Literal, NamedTuple
 
 from chartgen.diff import comment, gate
-from chartgen.diff.difference import CONSEQUENCE_LABELS, UpgradeDiff
+from chartgen.diff.difference import CONSEQUENCE_LABELS, NEEDS_OPERATOR, UpgradeDiff
 from chartgen.diff.state import ReleaseState
 from chartgen.findings import Finding, KeyPath, format_path, has_errors
 from chartgen.impact.consequences import CONSEQUENCES, Consequence
@@ -36,7 +36,7 @@ class ChartChange(NamedTuple):
     consequence: Consequence = "nothing"
     # false if the API server will store identical objects
     is_changed: bool = True
-    # the consequence of the upgrade, with the reason if the upgrade is harmful
+    # the consequence of the upgrade, with the reason if the upgrade is harmful or needs an operator
     verdict: str = ""
     # the required version bump, or "unchanged"
     version: str = ""
@@ -57,10 +57,19 @@ class ChartChange(NamedTuple):
 
 def summarize_chart_change(name: str, difference: UpgradeDiff, changed_values: tuple[str, ...]) -> ChartChange:
     """Summarize a chart's diff for the table of changed charts."""
-    label, harm = CONSEQUENCE_LABELS[difference.consequence], difference.harm_reason
-    verdict, version = f"{label}: {harm}" if harm else label, difference.bump or "unchanged"
+    verdict, version = _format_verdict(difference), difference.bump or "unchanged"
     is_changed = gate.has_stored_changes(difference)
     return ChartChange(name, "changed", difference.consequence, is_changed, verdict, version, changed_values)
+
+
+def _format_verdict(difference: UpgradeDiff) -> str:
+    """Format the consequence of an upgrade, with the reason if the upgrade is harmful or needs an operator."""
+    worst = difference.consequence
+    label = CONSEQUENCE_LABELS[worst]
+    if harm := difference.harm_reason:
+        labels = (advice.label for advice in difference.advice if (advice.consequence, advice.reason) == (worst, harm))
+        return f"{next(labels, '') or label}: {harm}"
+    return f"{label}; {NEEDS_OPERATOR}: {reason}" if (reason := difference.operator_reason) else label
 
 
 def abbreviate_revision(since: str) -> str:

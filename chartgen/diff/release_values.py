@@ -5,7 +5,7 @@
 
 import json
 import shlex
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from chartgen.diff import charts
@@ -38,6 +38,13 @@ def advise_on_rejected_values(new: ReleaseState, *, is_harmful: bool) -> Advice:
     return create_advice(
         "rejected-values-with-command", keys=keys, command=" ".join((upgrade, "--reset-values", *flags))
     )
+
+
+def advise_on_removed_install_keys(keys: Sequence[str], new: ReleaseState) -> tuple[Advice, ...]:
+    """Return advice on keys that are no longer install-time values, unless the release's values are known."""
+    if not keys or new.target.install_values:
+        return ()
+    return (create_advice("install-values-removed", keys=", ".join(keys)),)
 
 
 def _has_secrets(values: Mapping[str, Any]) -> bool:

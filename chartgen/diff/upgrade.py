@@ -13,9 +13,9 @@ from chartgen.diff import compare_objects, diff_build_flags
 from chartgen.diff.advice_details import complete_advice
 from chartgen.diff.consul_change import check_chart_consul_version, find_consul_change, find_running_version
 from chartgen.diff.difference import UpgradeDiff
-from chartgen.diff.release_values import advise_on_rejected_values
+from chartgen.diff.release_values import advise_on_rejected_values, advise_on_removed_install_keys
 from chartgen.diff.state import ReleaseState
-from chartgen.impact.effects import advise_on_upgrade, choose_bump, predict_impacts
+from chartgen.impact.effects import advise_on_upgrade, choose_bump, predict_impacts, raise_bump_for_install_keys
 from chartgen.impact.object_diff import Change
 from chartgen.impact.steps import Advice, Step, parse_step
 from chartgen.render import context, environment
@@ -36,8 +36,9 @@ def assess_upgrade(changes: Sequence[Change], old: ReleaseState, new: ReleaseSta
     consul_advice = complete_advice(
         (*check_chart_consul_version(changes, old, new), *advise_on_upgrade(changes)), old, new, consul_change
     )
-    all_advice = (*consul_advice, *_advise_on_consul_versions(old, new))
-    version_bump = "major" if consul_change else choose_bump(changes)
+    added, removed = _list_extra_install_keys(new, old), _list_extra_install_keys(old, new)
+    all_advice = (*consul_advice, *_advise_on_consul_versions(old, new), *advise_on_removed_install_keys(removed, new))
+    version_bump = "major" if consul_change else raise_bump_for_install_keys(choose_bump(changes), added, removed)
     difference = UpgradeDiff(
         old.name, new.name, predict_impacts(changes), all_advice, version_bump, diff_build_flags(old, new)
     )
@@ -54,6 +55,12 @@ def assess_baseline_upgrade(baseline: Baseline, chart: Chart) -> UpgradeDiff:
     old = ReleaseState(baseline.release, "manifests", baseline.objects)
     new = ReleaseState(chart.name, "values", objects, chart.values, target=target.with_consul_of(chart.target))
     return assess_upgrade(compare_objects(old, new, target), old, new)
+
+
+def _list_extra_install_keys(state: ReleaseState, other: ReleaseState) -> list[str]:
+    """Return the install-time keys of `state` that `other` lacks; none if the build flags of `other` are unknown."""
+    keys, other_keys = (side.flag_arguments.get("--late", "").split() for side in (state, other))
+    return [] if other.flags is None else [key for key in keys if key not in other_keys]
 
 
 def _advise_on_consul_versions(old: ReleaseState, new: ReleaseState) -> Iterator[Advice]:

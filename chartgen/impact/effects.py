@@ -119,6 +119,13 @@ def choose_bump(changes: Sequence[Change]) -> Bump | None:
     return "patch" if any(change.weight != "stored" for change in changes) else None
 
 
+def raise_bump_for_install_keys(bump: Bump | None, added: Sequence[str], removed: Sequence[str]) -> Bump | None:
+    """Raise a version bump to major if install-time keys were removed, or to minor if some were added."""
+    if removed or bump == "major":
+        return "major"
+    return "minor" if added else bump
+
+
 def explain_bump(changes: Sequence[Change]) -> str:
     """Return a short reason for a major or minor version bump, or "" for any other result of `choose_bump`."""
     counts = Counter(change.what for change in changes)

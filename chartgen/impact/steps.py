@@ -77,6 +77,11 @@ class Advice:
     # true if the upgrade itself is safe, and only its rollback is not
     is_rollback_only: bool = False
 
+    @property
+    def summary(self) -> str:
+        """The reason and the first step, as one line without a final period."""
+        return f"{self.reason}. First step: {self.steps[0].text.rstrip('.:')}" if self.steps else self.reason
+
 
 def parse_step(row: str | Mapping[str, Any], variables: Mapping[str, Any]) -> Step:
     """Parse a step (a string or a map) from the bundled YAML data, substituting `variables` for each `$name`."""

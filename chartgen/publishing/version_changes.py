@@ -10,7 +10,7 @@ from chartgen.diff import charts, recompile
 from chartgen.diff.consul_change import ConsulChange, find_consul_change
 from chartgen.diff.state import ReleaseState
 from chartgen.findings import Finding, Rejected, Span, format_path
-from chartgen.impact.effects import Bump, choose_bump, explain_bump
+from chartgen.impact.effects import Bump, choose_bump, explain_bump, raise_bump_for_install_keys
 from chartgen.impact.object_diff import Change, diff_objects
 from chartgen.secrets.conceal import has_unpublishable_value
 from chartgen.secrets.redact import is_redacted
@@ -36,10 +36,10 @@ class VersionChanges(NamedTuple):
     @property
     def step(self) -> Bump | None:
         """The version bump that these changes require. Unknown changes count as breaking."""
-        if self.changes is None or self.removed_install_values or self.consul_change:
+        if self.changes is None or self.consul_change:
             return "major"
-        step = choose_bump(self.changes)
-        return "minor" if self.added_install_values and step != "major" else step
+        bump = choose_bump(self.changes)
+        return raise_bump_for_install_keys(bump, self.added_install_values, self.removed_install_values)
 
     @property
     def reason(self) -> str:

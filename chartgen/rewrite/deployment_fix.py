@@ -13,9 +13,9 @@ from chartgen.compiler.options import Options
 from chartgen.discovery.deployment import Deployment, Layer
 from chartgen.discovery.snapshot import Snapshot
 from chartgen.findings import Finding, Fix, KeyPath, Span, flatten_findings
-from chartgen.rewrite import deployment_values, shared_text, span_edits
+from chartgen.rewrite import deployment_values, safety, shared_text, span_edits
 from chartgen.rewrite.deployment_values import merge_with_unknown_markers
-from chartgen.rewrite.fix import MAX_PASSES, apply_fix_to_data, report_unsafe_fix
+from chartgen.rewrite.fix import MAX_PASSES, apply_fix_to_data, report_unsafe_fix, report_unsafe_rollback
 from chartgen.schema import removed
 from chartgen.values import merging, tree
 
@@ -75,7 +75,16 @@ class DeploymentFixer:
             if snapshot is before:
                 break
         results = [check_deployment(deployment, self._options) for deployment in snapshot.list_deployments(self._files)]
-        return DeploymentEdits(snapshot, fixed, [*merge_findings(results), *unsafe.values()], [*manual.values()])
+        notes = [*unsafe.values(), *(() if unsafe_fixes else self._check_rollbacks(original, snapshot))]
+        return DeploymentEdits(snapshot, fixed, [*merge_findings(results), *notes], [*manual.values()])
+
+    def _check_rollbacks(self, running: Snapshot, edited: Snapshot) -> Iterator[Finding]:
+        """Yield a note for each deployment that cannot safely roll back its edits."""
+        for old, new in zip(running.discovery.deployments, edited.discovery.deployments, strict=True):
+            before, after = (deployment_values.merge_known_values(side.layers) for side in (old, new))
+            release = deployment_values.build_release_context(old, self._options)
+            if risk := safety.find_rollback_risk(before, after, release):
+                yield report_unsafe_rollback(risk, new.span)
 
     def iter_fixable_findings(self, snapshot: Snapshot) -> Iterator[tuple[int, Finding, Fix]]:
         """Yield each fixable finding with the index of its deployment, deeper keys first."""

@@ -28,7 +28,9 @@ from chartgen.values.source import Source
 
 # a fix can lead to new findings, for example about the value of a key that now has the right name
 MAX_PASSES = 5
-UNSAFE_FIX = "unsafe-fix"
+UNSAFE_FIX, UNSAFE_ROLLBACK = "unsafe-fix", "unsafe-rollback"
+# the codes of notes about the edit itself, rather than about the values
+EDIT_NOTES = (UNSAFE_FIX, UNSAFE_ROLLBACK)
 
 
 def read_values_text(path: str) -> str:
@@ -63,7 +65,8 @@ def fix_values_text(
     `set_elsewhere`. With `convert`, the removed values that chart `since` reads are converted for the current chart
     anyway. Keys stay if the chart `likely_version` has them, because `check` accepts them.
 
-    A fix that is unsafe for one of the running `releases` is skipped, and reported as `unsafe-fix`.
+    A fix that is unsafe for one of the running `releases` is skipped, and reported as `unsafe-fix`. If only the
+    rollback is unsafe, the fix is applied and reported as `unsafe-rollback`.
 
     Raise `Rejected` if the text cannot be read.
     """
@@ -130,7 +133,21 @@ def fix_values_text(
     remaining = [finding for finding in check_draft(new_text) if not base_sources or _is_in_file(finding, name)]
     spans = source.read_text(new_text, name).spans if risks else {}
     unsafe = (report_unsafe_fix(fix, risk, spans.get(fix.path, Span(name, 0, 0))) for fix, risk in risks)
-    return new_text, resolved, (*remaining, *unsafe)
+    return new_text, resolved, (*remaining, *unsafe, *_check_rollback(running, new_text, name, releases))
+
+
+def _check_rollback(before: str, after: str, name: str, releases: Sequence[ReleaseContext]) -> list[Finding]:
+    """Return a note if one of the releases cannot safely roll back the edit of a values file."""
+    if before == after:
+        return []
+    old, new = (source.read_text(text, "").data for text in (before, after))
+    risk = next(filter(None, (safety.find_rollback_risk(old, new, release) for release in releases)), "")
+    return [report_unsafe_rollback(risk, Span(name, 0, 0))] if risk else []
+
+
+def report_unsafe_rollback(risk: str, span: Span) -> Finding:
+    """Return the note that the applied fixes cannot be rolled back safely."""
+    return Finding(UNSAFE_ROLLBACK, f"the fixed values are unsafe to roll back: {risk}", spans=(span,))
 
 
 def list_fixes(candidates: Iterable[Finding]) -> list[Fix]:

@@ -13,6 +13,7 @@ from chartgen.diff import upgrade
 from chartgen.diff.consul_change import find_consul_change
 from chartgen.diff.state import ReleaseState
 from chartgen.findings import Finding, Fix, KeyPath, Rejected, flatten_findings, format_path
+from chartgen.impact.effects import advise_on_upgrade
 from chartgen.schema import chart_versions, removed
 from chartgen.values import helm_scalar, source, tree
 from chartgen.values.inputs import LoadedValues
@@ -46,9 +47,7 @@ def find_upgrade_risk(before: UserValues, after: UserValues, release: ReleaseCon
     known to be safe. Nothing is compiled unless Helm reads a different value afterward.
     """
     release = release or ReleaseContext()
-    old, new = (
-        values.merge_sources([*release.below, source.read_mapping(data), *release.above]) for data in (before, after)
-    )
+    old, new = (_merge_layers(data, release) for data in (before, after))
     changed = find_changed_paths(old, new)
     if not changed:
         return ""
@@ -66,6 +65,33 @@ def find_upgrade_risk(before: UserValues, after: UserValues, release: ReleaseCon
             # the release cannot be running with these values
             continue
     return ""
+
+
+def find_rollback_risk(before: UserValues, after: UserValues, release: ReleaseContext) -> str:
+    """Return why a rollback of a safe change is unsafe, with the first step to take, or "" if it is safe too."""
+    old, new = (_merge_layers(data, release) for data in (before, after))
+    changed = find_changed_paths(old, new)
+    if not changed:
+        return ""
+    defaults = _get_release_defaults(changed, release)
+    try:
+        states = _compile_upgrade_states(_merge(defaults, old), _merge(defaults, new), changed, release.options)
+    except Rejected:
+        # `find_upgrade_risk` reports this
+        return ""
+    with states[1].target.use_consul():
+        advice = advise_on_upgrade(diff.compare_objects(*states, states[1].target))
+    return next((item.summary for item in advice if item.is_rollback_only), "")
+
+
+def _merge_layers(data: UserValues, release: ReleaseContext) -> UserValues:
+    """Merge a file's values with the release's other layers."""
+    return values.merge_sources([*release.below, source.read_mapping(data), *release.above])
+
+
+def _get_release_defaults(changed: Collection[KeyPath], release: ReleaseContext) -> UserValues:
+    """Return the relevant defaults of the deployed chart version that differ from the current defaults."""
+    return _nest_overrides(_get_chart_defaults(changed, release.since)) if release.since else {}
 
 
 def _describe_assumed_servers(
@@ -160,21 +186,15 @@ def _assess_with_chart_defaults(
     old: UserValues, new: UserValues, changed: Collection[KeyPath], release: ReleaseContext
 ) -> str:
     """Assess an upgrade over the defaults of the deployed chart version, if it is known."""
-    defaults = _nest_overrides(_get_chart_defaults(changed, release.since)) if release.since else {}
+    defaults = _get_release_defaults(changed, release)
     return _assess_upgrade(_merge(defaults, old), _merge(defaults, new), changed, release.options)
 
 
 def _assess_upgrade(old: UserValues, new: UserValues, changed: Collection[KeyPath], options: Options) -> str:
     """Return why the upgrade is unsafe, or "". Raise `Rejected` if the old or new values do not compile."""
-    try:
-        old_state = _compile_release_state(old, options)
-    except Rejected as rejected:
-        # values that even the official chart rejects have never been deployed
-        for path in {tuple(error.path) for error in _list_errors(rejected) if error.path}:
-            is_edited = any(path[: len(key)] == key[: len(path)] for key in changed)
-            old, new = tree.remove_value(old, path), new if is_edited else tree.remove_value(new, path)
-        old_state = _compile_release_state(old, options)
-    new_state = _compile_release_state(new, options)
+    old_state, new_state = _compile_upgrade_states(old, new, changed, options)
+    if error := _find_new_error(old_state, new_state):
+        return f"the new values will have an error: {error.message}"
     with new_state.target.use_consul():
         changes = diff.compare_objects(old_state, new_state, new_state.target)
         difference = upgrade.assess_upgrade(changes, old_state, new_state)
@@ -192,6 +212,40 @@ def _assess_upgrade(old: UserValues, new: UserValues, changed: Collection[KeyPat
         if effect.needs_operator
     ]
     return next(iter(reasons), "")
+
+
+def _find_new_error(old: ReleaseState, new: ReleaseState) -> Finding | None:
+    """Return an error that only the new state has, such as an object that the API server will reject."""
+    old_errors, new_errors = (
+        {
+            (finding.code, finding.path): finding
+            for finding in flatten_findings(state.findings)
+            if finding.weight == "harmful" and not _is_ignored_key(finding)
+        }
+        for state in (old, new)
+    )
+    return next((error for key, error in new_errors.items() if key not in old_errors), None)
+
+
+def _is_ignored_key(finding: Finding) -> bool:
+    """Return whether a finding is about a key that the chart ignores. Consul does not ignore unknown agent options."""
+    is_unknown = finding.code == "unknown-key" and "extraConfig" not in finding.path[:-1]
+    return is_unknown or removed.is_removed_value_finding(finding)
+
+
+def _compile_upgrade_states(
+    old: UserValues, new: UserValues, changed: Collection[KeyPath], options: Options
+) -> tuple[ReleaseState, ReleaseState]:
+    """Compile the states before and after an upgrade. Raise `Rejected` if either does not compile."""
+    try:
+        old_state = _compile_release_state(old, options)
+    except Rejected as rejected:
+        # values that even the official chart rejects have never been deployed
+        for path in {tuple(error.path) for error in _list_errors(rejected) if error.path}:
+            is_edited = any(path[: len(key)] == key[: len(path)] for key in changed)
+            old, new = tree.remove_value(old, path), new if is_edited else tree.remove_value(new, path)
+        old_state = _compile_release_state(old, options)
+    return old_state, _compile_release_state(new, options)
 
 
 def _compile_release_state(user: UserValues, options: Options) -> ReleaseState:

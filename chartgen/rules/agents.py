@@ -13,7 +13,7 @@ from chartgen.findings.hints import REMOVED, Edit, combine_hints, remove, set_to
 from chartgen.kubernetes import auto_join, formats
 from chartgen.rules.helpers import Values, get_value, has_agent_option, has_external_config, to_int
 from chartgen.rules.plain_secrets import suggest_config_secret
-from chartgen.rules.rule import RuleFinding, rule, suggest_tls_prerequisites
+from chartgen.rules.rule import RuleFinding, rule, suggest_agent_metrics, suggest_tls_prerequisites
 from chartgen.schema import templated
 from chartgen.schema.describe import format_nested_option
 from chartgen.schema.facts import Facts
@@ -84,16 +84,17 @@ def _check_repeated_option(values: Values, facts: Facts, option: str, chart_key:
         (entry for entry in _iter_extra_config(values, facts, "server") if entry[0][-1] == option),
         (config_path, None),
     )
-    replacement = set_to(chart_key, value)
+    replacement = set_to(chart_key, value) if path != config_path else set_to_user_choice(chart_key, None)
     if option == "prefix_filter" and isinstance(value, list):
         lists = {key: [text[1:] for text in map(str, value) if text[:1] == sign] for key, sign in _PREFIX_FILTER_SIGNS}
         replacement = combine_hints(
             *([set_to(f"{chart_key}.{key}", names) for key, names in lists.items() if names] or [replacement])
         )
+    # the chart writes its telemetry options only along with agent metrics
+    if chart_key.startswith("global.metrics.") and value is not False and not facts.agent_metrics:
+        replacement &= suggest_agent_metrics(values)
     message = f"server.extraConfig sets {option}, which the chart manages through {chart_key}"
-    hint = (
-        replacement & remove(path) if path != config_path else f"remove it from server.extraConfig and set {chart_key}"
-    )
+    hint = replacement & remove(path) if path != config_path else f"remove it from server.extraConfig and {replacement}"
     yield RuleFinding(message, (path, chart_key), hint)
 
 

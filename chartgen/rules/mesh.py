@@ -5,10 +5,10 @@ from itertools import count
 from typing import Any
 
 from chartgen import bundle, schema
-from chartgen.findings import Hint, KeyPath
+from chartgen.findings import KeyPath
 from chartgen.findings.hints import combine_hints, enable, remove, set_to, set_to_user_choice
-from chartgen.rules.helpers import Values, get_value, iter_gateways, iter_ingress_services, list_disabled_paths, to_int
-from chartgen.rules.rule import RuleFinding, report_missing_dependency, rule
+from chartgen.rules.helpers import Values, get_value, iter_gateways, iter_ingress_services, to_int
+from chartgen.rules.rule import RuleFinding, report_missing_dependency, rule, suggest_agent_metrics
 from chartgen.schema import consul_versions
 from chartgen.schema.facts import Facts
 
@@ -288,17 +288,12 @@ def hide_hostname_without_metrics(values: Values, facts: Facts) -> Iterator[Rule
         yield report_missing_dependency("global.metrics.enableAgentMetrics", "global.metrics.enabled", message)
 
 
-def _suggest_agent_metrics(values: Values) -> Hint:
-    """Return a hint to enable the values that agent metrics require."""
-    return enable(*list_disabled_paths(values, "global.metrics.enabled", "global.metrics.enableAgentMetrics"))
-
-
 @rule("warning")
 def host_metrics_without_agent_metrics(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Host metrics are part of the agent metrics, so they are not reported while agent metrics are disabled."""
     if facts.server and values["global"]["metrics"]["enableHostMetrics"] and not facts.agent_metrics:
         message = "host metrics require agent metrics, which are disabled"
-        hint = _suggest_agent_metrics(values) | remove("global.metrics.enableHostMetrics")
+        hint = suggest_agent_metrics(values) | remove("global.metrics.enableHostMetrics")
         yield RuleFinding(message, ("global.metrics.enableHostMetrics", "global.metrics.enableAgentMetrics"), hint)
 
 
@@ -309,7 +304,7 @@ def datadog_without_agent_metrics(values: Values, facts: Facts) -> Iterator[Rule
     if facts.server and metrics["datadog"]["enabled"] and not facts.agent_metrics:
         missing = "enableAgentMetrics" if metrics["enabled"] else "enabled"
         message = "the Datadog integration requires agent metrics, which are disabled"
-        hint = _suggest_agent_metrics(values) | set_to("global.metrics.datadog.enabled", False)
+        hint = suggest_agent_metrics(values) | set_to("global.metrics.datadog.enabled", False)
         yield RuleFinding(message, ("global.metrics.datadog.enabled", f"global.metrics.{missing}"), hint)
 
 

@@ -5,7 +5,7 @@ from types import ModuleType
 from typing import Literal, NamedTuple
 
 from chartgen.findings import Hint, KeyPath
-from chartgen.findings.hints import combine_hints, set_to, set_to_user_choice
+from chartgen.findings.hints import combine_hints, enable, set_to, set_to_user_choice
 from chartgen.findings.kinds import Weight
 from chartgen.rules.helpers import Values, get_value, list_disabled_paths
 from chartgen.schema.facts import Facts
@@ -64,6 +64,11 @@ def report_missing_dependency(path: str, missing: str, message: str, *prerequisi
 def suggest_enabling(values: Values, *paths: str) -> list[Hint]:
     """Return one hint per disabled path in `paths`, suggesting to enable it."""
     return [set_to(path, True) for path in list_disabled_paths(values, *paths)]
+
+
+def suggest_agent_metrics(values: Values) -> Hint:
+    """Return a hint to enable the values that agent metrics require."""
+    return enable(*list_disabled_paths(values, "global.metrics.enabled", "global.metrics.enableAgentMetrics"))
 
 
 def suggest_tls_prerequisites(values: Values, facts: Facts) -> list[Hint]:

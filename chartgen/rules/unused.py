@@ -266,14 +266,22 @@ def dns_redirection_without_dns(values: Values, facts: Facts) -> Iterator[RuleFi
 
 @rule("warning")
 def dns_service_without_pods(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The Consul DNS Service needs servers, client agents or the DNS proxy in this release to answer queries."""
+    """The Consul DNS Service needs servers or client agents in this release, or the DNS proxy and external servers."""
     explicit_path = next(
         (path for path in ("dns.clusterIP", "dns.enabled") if get_value(values, path) not in (None, False, "-")), ""
     )
-    if explicit_path and facts.dns and not (facts.dns_proxy or facts.server or facts.client):
+    has_external_servers = get_value(values, "externalServers.enabled")
+    add_servers = enable("externalServers.enabled") & set_to_user_choice(
+        "externalServers.hosts", ["consul.example.com"]
+    )
+    if facts.dns_proxy and not (facts.server or has_external_servers):
+        message = "the DNS proxy will have no servers to forward queries to: this release has no servers of its own"
+        yield RuleFinding(message, ("dns.proxy.enabled",), add_servers)
+    elif explicit_path and facts.dns and not (facts.dns_proxy or facts.server or facts.client):
         message = "the Consul DNS Service will have no endpoints: this release has neither servers nor client agents"
-        hint = set_to("dns.proxy.enabled", True).with_suffix(" to forward queries to the external servers")
-        yield RuleFinding(message, (explicit_path,), hint)
+        proxy = enable("dns.proxy.enabled")
+        hint = proxy if has_external_servers else proxy & add_servers
+        yield RuleFinding(message, (explicit_path,), hint.with_suffix(" to forward queries to the external servers"))
 
 
 @rule("warning")

@@ -13,15 +13,18 @@
 
 import re
 from collections.abc import Mapping
+from contextlib import suppress
+from textwrap import indent
 from typing import Any, NamedTuple
 
 from chartgen import bundle, schema
-from chartgen.findings import Finding, Fix, Hint, KeyPath, format_path, truncate_text
+from chartgen.findings import Finding, Fix, Hint, KeyPath, Rejected, format_path, truncate_text
+from chartgen.findings.caveats import warn_of_activation, warn_of_disruption
 from chartgen.findings.hints import REMOVED, Edit, remove
 from chartgen.schema import consul_versions, nodes, removed, suggest
 from chartgen.schema.describe import format_nested_option
 from chartgen.schema.nodes import MatchQuality, Node
-from chartgen.values import tree
+from chartgen.values import source, tree
 from chartgen.values.access_tracking import paths_overlap
 
 # longer keys get no suggestion
@@ -94,11 +97,7 @@ def explain_unknown_key(
         hint = _suggest_candidate(key, candidate)
     else:
         is_sibling = candidate.is_certain and candidate.path[:-1] == parent
-        hint = (
-            Hint(f"this looks like a typo for {format_path(candidate.path)}, which is already set")
-            if is_sibling
-            else _build_fallback_hint(key)
-        )
+        hint = _suggest_resolving_duplicate(key, candidate) if is_sibling else _build_fallback_hint(key)
         if all(
             tree.is_identical(tree.get_value(key.user, leaf_path), leaf)
             for leaf_path, leaf in tree.collect_leaves(candidate.value, candidate.path).items()
@@ -126,12 +125,21 @@ def _build_rename_or_move_fix(key: _UnknownKey, candidate: _KeyCandidate) -> Fix
     if (
         not candidate.is_certain
         or tree.has_path(key.user, candidate.path)
-        or not nodes.is_valid_when_unquoted(candidate.path, candidate.value)
+        or not nodes.is_valid_when_unquoted(candidate.path, _parse_embedded_yaml(candidate))
     ):
         return None
     if candidate.path[:-1] == key.parent:
         return Fix("rename", key.path, candidate.path[-1])
     return None if _changes_immutable_value(candidate.path, candidate.value) else Fix("move", key.path, candidate.path)
+
+
+def _parse_embedded_yaml(candidate: _KeyCandidate) -> Any:
+    """Return the candidate's value, parsed if it is a string with valid YAML at a key that takes such strings."""
+    is_yaml = schema.load_embedded_formats().get(format_path(candidate.path)) == "yaml"
+    if is_yaml and isinstance(candidate.value, str) and "{{" not in candidate.value:
+        with suppress(Rejected):
+            return source.read_text(f"value:\n{indent(candidate.value, '  ')}", "").data["value"]
+    return candidate.value
 
 
 # ---------------------------------------------------------------- hints
@@ -163,8 +171,18 @@ def _suggest_candidate(key: _UnknownKey, candidate: _KeyCandidate) -> Hint:
     is_section_typo = candidate.is_certain and len(target) == len(key.path) == 1
     question = f"did you mean {format_path(target if is_section_typo else _extend_candidate_path(candidate))}?"
     if _changes_immutable_value(target, candidate.value):
-        return Hint(f"{question} It cannot change after the first install")
+        return warn_of_disruption(Hint(question), format_path(_extend_candidate_path(candidate)))
     return Hint(question, alternatives)
+
+
+def _suggest_resolving_duplicate(key: _UnknownKey, candidate: _KeyCandidate) -> Hint:
+    """Build the hint for a misspelled key whose intended key has a different value."""
+    intended = format_path(candidate.path)
+    hint = Hint(
+        f"this looks like a typo for {intended}, which is already set; "
+        f"remove {key.name} to keep that value, or move its value to {intended}"
+    )
+    return hint if key.agent_config_path else warn_of_activation(hint)
 
 
 def _changes_immutable_value(path: KeyPath, value: Any) -> bool:
@@ -214,7 +232,7 @@ def _build_fallback_hint(key: _UnknownKey) -> Hint:
     if has_pods and name in bundle.load_table("words")["fields"]:
         patch = f"to set {name} on the Kubernetes object, use a patch (--patches)"
         hint = f"{hint}; {patch}" if hint else patch
-    return Hint(hint)
+    return Hint(hint or "no similar key was found; remove it, or look up the intended key in the reference")
 
 
 def suggest_anchor_key(key: str) -> Hint:

@@ -94,3 +94,29 @@ def test_nothing_is_compiled_unless_helm_reads_another_value(monkeypatch: pytest
 def test_change_is_assessed_with_the_replicas_of_the_deployed_chart(since: str, is_safe: bool) -> None:
     risk = find_upgrade_risk({}, {"server": {"bootstrapExpect": 3}}, ReleaseContext(since=since))
     assert (risk == "") == is_safe
+
+
+def test_fix_that_introduces_an_error_is_skipped(tmp_path: Path) -> None:
+    before = "server:\n  resources:\n    requests:\n      memry: 1Gi\n"
+    text, messages = fix(tmp_path, before)
+    assert text == before
+    assert "note[unsafe-fix]" in messages and "than its limit" in messages
+    assert "memry" not in fix(tmp_path, before + "    limits:\n      memory: 1Gi\n")[0]
+
+
+def test_fix_that_adds_servers_warns_about_the_rollback(tmp_path: Path) -> None:
+    text, messages = fix(tmp_path, "server:\n  replica: 3\n", "--from", "2.0.3")
+    assert text == "server:\n  replicas: 3\n"
+    assert "note[unsafe-rollback]" in messages and "Disable automatic rollbacks" in messages
+    assert "1 fixed, 0 remaining" in messages
+    assert "unsafe-rollback" not in fix(tmp_path, HARMLESS)[1]
+
+
+def test_key_with_embedded_yaml_is_renamed(tmp_path: Path) -> None:
+    text, _ = fix(tmp_path, "server:\n  nodeselector: |\n    pool: consul\n", "--unsafe-fixes")
+    assert text == "server:\n  nodeSelector: |\n    pool: consul\n"
+
+
+def test_suggestion_that_is_not_applied_is_explained(tmp_path: Path) -> None:
+    _, messages = fix(tmp_path, "server:\n  replicaCount: 3\n", "--unsafe-fixes")
+    assert "not fixed: server.replicaCount. The suggested key is a guess" in messages

@@ -332,3 +332,17 @@ def test_fixed_value_is_valid_at_its_new_path() -> None:
                 left for left in list_findings(moved) if left.code in ("unknown-key", "wrong-type") and not left.fix
             ] == []
     assert mended > 5
+
+
+@pytest.mark.parametrize(
+    ("values", "expected"),
+    [
+        ({"global": {"enableNamespaces": True}}, "can disrupt a running cluster; run `chartgen diff` first"),
+        ({"server": {"replicas": 5, "replica": 3}}, "remove replica to keep that value, or move its value"),
+        ({"partitionInit": {"enabled": True}}, "the partition-init Job runs whenever"),
+        ({"zzzzzz": 1, "server": {"replicas": 3}}, "remove it"),
+    ],
+)
+def test_hint_has_a_next_step(values: dict[str, Any], expected: str) -> None:
+    findings = check_sources([source.read_mapping(values)]).findings
+    assert expected in next(finding.hint for finding in findings if finding.code == "unknown-key")
