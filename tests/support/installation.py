@@ -6,7 +6,7 @@ from typing import Any
 from uuid import uuid4
 
 import chartgen
-from chartgen.chart.requirements import SecretRequirement, derive_requirements
+from chartgen.chart.requirements import SecretRequirement
 from chartgen.kubernetes.pod_template import get_pod_spec
 from chartgen.values import tree
 from tests.cluster.api import NAMES, Api
@@ -45,9 +45,7 @@ def prepare_cluster(api: Api, chart: chartgen.Chart, namespace: str, release: st
         if not name.startswith("system-"):
             metadata = {"name": name}
             api.apply({"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": metadata, "value": 1})
-    with chart.target.use_consul():
-        secrets = derive_requirements(objects, chart.values, release, namespace).prerequisite_secrets
-    for secret in secrets:
+    for secret in chart.requirements(release, namespace).prerequisite_secrets:
         api.make_namespace(secret.namespace)
         api.apply(_make_prerequisite(secret), secret.namespace)
 
