@@ -129,10 +129,13 @@ def _draw_existing_objects(random: Random, namespace: str) -> Iterator[Object]:
         role = {"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "ClusterRole"}
         yield {**role, "metadata": {"name": "consul-sync-catalog"}}
     if random.random() < 0.15:
-        yield make_claim(
-            f"data-{namespace}-consul-server-0", storageClassName=random.choice(("standard", "standard", "gone"))
-        )
-        yield make_secret("consul-bootstrap-acl-token", {"token": b"5a1c2b9e-0000-4000-8000-000000000000"})
+        claim, storage_class = f"data-{namespace}-consul-server-0", random.choice(("standard", "standard", "gone"))
+        if storage_class == "standard":
+            # the token comes with its data, because only a running Consul would reject a token without data
+            reference = {"namespace": namespace, "name": claim}
+            yield make_volume(f"{namespace}-old", storageClassName=storage_class, claimRef=reference)
+            yield make_secret("consul-bootstrap-acl-token", {"token": b"5a1c2b9e-0000-4000-8000-000000000000"})
+        yield make_claim(claim, storageClassName=storage_class)
 
 
 def _draw_limits(random: Random) -> Iterator[Object]:

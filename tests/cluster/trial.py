@@ -67,6 +67,9 @@ class Trial:
             if metadata.get("namespace") != self.namespace and data["kind"] != "Namespace":
                 self._created.append(self.api.paths(data, self.namespace)[1])
         self._wait_for_quotas()
+        volumes = [path for path in self._created if "/persistentvolumes/" in path]
+        reserved = [path for path in volumes if "claimRef" in self.api.get(path)["spec"]]
+        wait_until(lambda: all(self.api.get(path)["status"]["phase"] == "Bound" for path in reserved))
 
     def predict(self, file: Path | None = None) -> list[Object]:
         """Run preflight on the trial's values or on a values file, and return its findings."""
