@@ -177,7 +177,7 @@ def _choose_file_checker(
     paths: Sequence[str], subjects: check_paths.CheckSubjects, output: Output
 ) -> Callable[[ValuesArguments, Options], list[Finding]]:
     """Return the function that checks a values file. It assumes less about a file that the user did not pass."""
-    check_inputs, discovered = partial(_check_inputs, output=output), {*subjects.files} - {*paths}
+    check_inputs, discovered = partial(_check_inputs, output=output, paths=paths), {*subjects.files} - {*paths}
     if not discovered:
         return check_inputs
     # imported lazily: only a search discovers files
@@ -226,12 +226,17 @@ def _write_report_on_failure(output: Output) -> Iterator[None]:
         raise
 
 
-def _check_inputs(inputs: ValuesArguments, options: Options, output: Output) -> list[Finding]:
-    """Validate the merged values files and flags in `inputs`, and return the findings. An empty pipe is an error."""
+def _check_inputs(inputs: ValuesArguments, options: Options, output: Output, paths: Sequence[str]) -> list[Finding]:
+    """Validate the merged values files and flags in `inputs`, and return the findings.
+
+    An empty pipe is an error if it is one of the positional `paths` or the only input, but not as one -f layer of several.
+    """
     loaded = inputs.load_inputs()
-    if not inputs.flags and not loaded.findings and all(map(is_empty_pipe, inputs.files)):
+    is_positional = bool(inputs.files) and inputs.files[-1] in paths
+    required = inputs.files[-1:] if is_positional else () if inputs.flags else inputs.files
+    if required and not loaded.findings and all(map(is_empty_pipe, required)):
         name, hint = (
-            get_display_name(inputs.files[0]),
+            get_display_name(required[0]),
             "check the command that feeds the pipe; to use the defaults, pass `{}`",
         )
         return [Finding("nothing-checked", f"{name} is empty", spans=(Span(name, 0, 0),), hint=hint)]

@@ -28,10 +28,15 @@ class DiscoveredFileChecker:
             pinned = options._replace(chart_version=pin.version, chart_version_span=pin.span) if pin else options
             return discovered_files.excuse_placeholders(name, run_check(pinned), sources)
 
-        is_compiled = consul_versions.is_version_explicit() or any(target.consul for target in options.candidates)
-        if not (is_compiled or options.chart_version):
+        if not _has_version(options):
             return discovered_files.check_with_pins(name, check_against, *self._find_pins(name))
         return check_against(None)
+
+    def apply_pin(self, name: str, run_check: Callable[[Options], list[Finding]], options: Options) -> Options:
+        """Return `options` with the chart version that the repository pins for a file, unless they have a version."""
+        if _has_version(options):
+            return options
+        return options._replace(chart_version=self.find_script_version(name) or self.guess_version(name, run_check))
 
     def find_script_version(self, name: str) -> str | None:
         """Return the oldest chart version of the commands that pass a file, or None unless each states one."""
@@ -58,3 +63,9 @@ class DiscoveredFileChecker:
     @cached_property
     def _pins(self) -> list[list[VersionPin]]:
         return [*map(find_version_pins, self._snapshots)]
+
+
+def _has_version(options: Options) -> bool:
+    """Return whether a Consul version or a chart version is specified."""
+    is_compiled = consul_versions.is_version_explicit() or any(target.consul for target in options.candidates)
+    return is_compiled or bool(options.chart_version)

@@ -2,15 +2,17 @@
 
 from collections.abc import Iterator, Sequence
 from contextlib import chdir
+from functools import partial
 from pathlib import Path
 
 from chartgen.cli.build_file import apply_command_line_options
+from chartgen.cli.check_discovered import DiscoveredFileChecker
 from chartgen.cli.check_paths import CheckSubjects
 from chartgen.cli.manifest_results import ManifestResults
-from chartgen.compiler import deployments, installations, mesh_findings
+from chartgen.compiler import deployments, installations, mesh_findings, pipeline
 from chartgen.compiler.options import Options
 from chartgen.discovery import parent_values
-from chartgen.findings import apply_strictness
+from chartgen.findings import Finding, apply_strictness
 from chartgen.mesh import files as manifest_files
 from chartgen.mesh.context import Installation
 from chartgen.mesh.loader import load_manifests
@@ -18,7 +20,7 @@ from chartgen.project import BuildFile
 from chartgen.project import manifests as project_manifests
 from chartgen.project.entries import expand_charts
 from chartgen.project.targets import TargetFinder
-from chartgen.values.inputs import ValuesArguments
+from chartgen.values.inputs import LoadedValues, ValuesArguments
 
 
 def check_subject_manifests(
@@ -44,21 +46,29 @@ def check_subject_manifests(
     return results
 
 
+def _check_values(loaded: LoadedValues, options: Options) -> list[Finding]:
+    return [*pipeline.run_pipeline(loaded, options).findings]
+
+
 def _choose_installations(
     subjects: CheckSubjects, paths: Sequence[str], inputs: ValuesArguments, options: Options, build_file: BuildFile
 ) -> list[Installation]:
     """Return each installation that the user passed; or else what those in the searched directories agree on."""
-    finder = TargetFinder(build_file)
+    finder, checker = TargetFinder(build_file), DiscoveredFileChecker(subjects.snapshots)
 
-    def load_values(arguments: ValuesArguments) -> Iterator[Installation]:
+    def load_values(arguments: ValuesArguments, *, is_discovered: bool = False) -> Iterator[Installation]:
         with_target = options.with_target_candidates(*finder.inspect_files(arguments.files))
         for part in parent_values.split_by_subchart(arguments.load_inputs()):
-            yield installations.load_installation(part, with_target)
+            if is_discovered:
+                with_pin = checker.apply_pin(arguments.files[-1], partial(_check_values, part), with_target)
+                yield installations.load_installation(part, with_pin)
+            else:
+                yield installations.load_installation(part, with_target)
 
     passed = [installations.load_chart_installation(chart, inputs) for chart in subjects.charts]
     discovered: list[Installation] = []
     for file in subjects.files:
-        loaded = load_values(inputs._replace(files=(*inputs.files, file)))
+        loaded = load_values(inputs._replace(files=(*inputs.files, file)), is_discovered=file not in paths)
         (passed if file in paths else discovered).extend(loaded)
     for deployment in subjects.deployments:
         layered = deployments.add_command_line_values(deployment, inputs.load_inputs())

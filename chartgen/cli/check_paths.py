@@ -111,11 +111,21 @@ def resolve_check_subjects(
         )
     is_hook = skip_others and not directories
     if subjects.files or subjects.deployments or subjects.has_manifests or has_charts or is_hook:
-        return subjects
+        empty = () if skip_others else filter(_is_empty_directory, directories)
+        return subjects._replace(findings=(*subjects.findings, *map(_report_empty_directory, empty)))
     if all(finding.code != "nothing-checked" for finding in subjects.findings):
         nothing = _report_nothing_checked(paths, search, is_search=bool(directories))
         subjects = subjects._replace(findings=(*subjects.findings, nothing))
     return subjects._replace(is_empty=True)
+
+
+def _is_empty_directory(path: str) -> bool:
+    return not any(entry.is_file() for entry in Path(path).rglob("*"))
+
+
+def _report_empty_directory(path: str) -> Finding:
+    hint = "check the command that writes the files, or omit the directory"
+    return Finding("nothing-checked", f"the directory {path} is empty", spans=(Span(path, 0, 0),), hint=hint)
 
 
 def _can_hold_objects(content: bytes) -> bool:

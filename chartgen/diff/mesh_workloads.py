@@ -13,6 +13,7 @@ from chartgen.findings import Finding, Rejected
 from chartgen.impact.advice_table import create_advice
 from chartgen.impact.steps import Step
 from chartgen.mesh.loader import ManifestSet
+from chartgen.mesh.namespace_changes import iter_namespace_warnings
 from chartgen.mesh.runner import check_groups
 
 # the row of `schema/_consul_changes.yaml` for the new findings of each severity
@@ -35,7 +36,8 @@ def add_manifest_advice(
         describe_release(state.values, state.objects, state.target.consul) for state in (old, new)
     )
     added = find_new_findings(partial(check_groups, manifests.groups), old_release, new_release)
-    findings = ManifestSelector(manifests.files, selection).select(added.findings)
+    warnings = iter_namespace_warnings(manifests.groups, old_release, new_release)
+    findings = ManifestSelector(manifests.files, selection).select((*added.findings, *warnings))
     caveat = "" if added.is_certainly_new else ". The old values are unknown, so some findings may apply already"
     advice = []
     for severity, name in _ADVICE_NAMES.items():

@@ -7,13 +7,12 @@ from typing import Any, NamedTuple
 
 from chartgen.findings import KeyPath
 from chartgen.mesh.context import MeshContext
-from chartgen.mesh.objects import CONSUL_GROUP, MeshObject
+from chartgen.mesh.objects import CONSUL_GROUP, GATEWAY_GROUP, MeshObject
 from chartgen.schema import annotations, suggest
 from chartgen.schema.annotations import DOMAIN, PREFIX, WILDCARD, Annotation
 
-_GATEWAY_GROUP = "gateway.networking.k8s.io"
 # the API groups whose controllers are known; others may copy keys to the pods and Services that they create
-_KNOWN_GROUPS = ("", "apps", "batch", "networking.k8s.io", _GATEWAY_GROUP, CONSUL_GROUP)
+_KNOWN_GROUPS = ("", "apps", "batch", "networking.k8s.io", GATEWAY_GROUP, CONSUL_GROUP)
 _MAX_DOMAIN_DISTANCE = 3
 
 

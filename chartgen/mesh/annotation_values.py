@@ -1,17 +1,16 @@
 """Validate the value of an annotation or label against its type in `schema/_annotations.yaml`."""
 
 import ipaddress
-import json
 import re
 from collections.abc import Callable, Mapping
-from typing import Any, NoReturn
+from typing import Any
 
 from chartgen.kubernetes import fields, formats
 from chartgen.kubernetes.accessors import as_map
 from chartgen.mesh.objects import MeshObject
 from chartgen.mesh.pods import strconv
 from chartgen.mesh.pods.pod import Pod
-from chartgen.mesh.pods.strconv import MAX_PORT
+from chartgen.mesh.pods.strconv import MAX_PORT, parse_json
 from chartgen.mesh.resources.formats import parse_duration
 from chartgen.schema.annotations import ValueType
 
@@ -19,8 +18,6 @@ _FIRST_UNPRIVILEGED_PORT = 1024
 _PROBE_HANDLERS = {"exec", "grpc", "httpGet", "tcpSocket"}
 # what Go's shlex accepts: comments, and words made of quoted strings, escapes and other characters
 _ARGUMENTS = re.compile(r"""(?:\s|#[^\n]*+|(?:"(?:[^"\\]|\\.)*+"|'[^']*+'|\\.|[^\s"'\\])++)*+""", re.DOTALL)
-# stands for text that is not JSON
-_NOT_JSON = object()
 
 
 def is_valid_value(text: str, value_type: ValueType, object_: MeshObject, pod: Pod | None) -> bool:
@@ -38,18 +35,6 @@ def is_valid_value(text: str, value_type: ValueType, object_: MeshObject, pod: P
     if value_type.name in _POD_VALIDATORS:
         return pod is None or _POD_VALIDATORS[value_type.name](text, pod)
     return _VALIDATORS[value_type.name](text)
-
-
-def parse_json(text: str) -> Any:
-    """Parse strict JSON. For invalid text, return an object that is no JSON value."""
-
-    def reject_constant(name: str) -> NoReturn:
-        raise ValueError(name)
-
-    try:
-        return json.loads(text, parse_constant=reject_constant)
-    except (ValueError, RecursionError):
-        return _NOT_JSON
 
 
 def parse_json_items(text: str) -> list[dict[str, Any]] | None:
@@ -100,7 +85,7 @@ def _is_probe(text: str) -> bool:
     return len(_PROBE_HANDLERS & as_map(parse_json(text)).keys()) == 1
 
 
-def _are_containers(text: str, pod: Pod) -> bool:
+def _is_container_list(text: str, pod: Pod) -> bool:
     return set(text.split(",")) <= {str(container.get("name")) for _, container in pod.iter_containers()}
 
 
@@ -130,5 +115,5 @@ _POD_VALIDATORS: Mapping[str, Callable[[str, Pod], bool]] = {
         pod.resolve_port(text) is not None
         and all(_is_port_in_range(pod.resolve_port(entry)) for entry in pod.service_ports)
     ),
-    "containers": _are_containers,
+    "containers": _is_container_list,
 }

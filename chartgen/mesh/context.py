@@ -6,6 +6,7 @@ from typing import Any, NamedTuple, TypeVar
 from chartgen import schema
 from chartgen.findings import KeyPath
 from chartgen.mesh.objects import ObjectSet
+from chartgen.schema.consul_versions import parse_version_number
 from chartgen.schema.facts import Facts
 from chartgen.target import Target, resolve_target
 from chartgen.values import merge_values
@@ -25,6 +26,8 @@ class Installation(NamedTuple):
     target: Target = resolve_target()
     # false for a version of the official chart that the checks were not written for; they then yield only warnings
     is_supported: bool = True
+    # the pinned version of the official chart if it is unsupported and older than the target's Consul version
+    old_chart_version: str | None = None
 
     @classmethod
     def from_sources(cls, sources: Sequence[Source], target: Target) -> "Installation":
@@ -42,7 +45,7 @@ class MeshContext:
 
     def __init__(self, objects: ObjectSet, installation: Installation) -> None:
         self.objects = objects
-        self.target = installation.target
+        self._old_chart_version = installation.old_chart_version
         effective, unknown_paths = installation.effective, installation.unknown_paths
         if effective is None or () in unknown_paths:
             effective = schema.load_defaults()
@@ -50,6 +53,16 @@ class MeshContext:
         self.values = schema.create_values_view(schema.fill_removed_defaults(effective), unknown_paths)
         self.facts = Facts(self.values)
         self._results: dict[tuple[Hashable, ...], Any] = {}
+
+    @property
+    def mirrors_namespaces(self) -> bool:
+        """Whether each Kubernetes namespace has its own Consul namespace."""
+        return bool(self.facts.namespaces and self.values["connectInject"]["consulNamespaces"]["mirroringK8S"])
+
+    def is_chart_before(self, version: str) -> bool:
+        """Return whether the installation pins an unsupported chart version that is older than `version`."""
+        pinned = self._old_chart_version
+        return pinned is not None and parse_version_number(pinned) < parse_version_number(version)
 
     def read_if_known(self, read: Callable[[], T]) -> T | None:
         """Call `read`; return None if it needs an unknown value. For checks that can do without the value."""

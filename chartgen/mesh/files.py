@@ -12,6 +12,7 @@ from chartgen.findings.hints import suggest_command
 from chartgen.mesh.loader import ManifestSet, load_manifests
 from chartgen.mesh.reader import ManifestFile
 from chartgen.values import files
+from chartgen.values.findings import reject
 
 
 def load_paths(paths: Sequence[str]) -> ManifestSet:
@@ -22,7 +23,10 @@ def load_paths(paths: Sequence[str]) -> ManifestSet:
     def read_text(name: str) -> str | None:
         if name not in pipes and not Path(name).is_file():
             return None
-        return files.decode_text(files.read_input(pipes.get(name, name)), name)
+        text = files.decode_text(files.read_input(pipes.get(name, name)), name)
+        if name in pipes and not text.strip():
+            reject("nothing-checked", f"{name} is empty", name, hint="check the command that feeds the pipe")
+        return text
 
     manifests = load_manifests((name for names in names_by_path.values() for name in names), read_text)
     missing = (_report_missing_path(path) for path, names in names_by_path.items() if not names)
@@ -50,12 +54,12 @@ def _iter_files(path: Path) -> Iterator[Path]:
         yield path
         return
     # git may ignore the whole directory, as it does rendered output
-    found = [*walk_files(path)] or _list_all_files(path)
+    paths = [*walk_files(path)] or _list_all_files(path)
     # the walk omits the templates of charts, which must be reported as skipped
-    found += [
-        file for chart in found if chart.name == "Chart.yaml" for file in _list_all_files(chart.parent / "templates")
+    paths += [
+        file for chart in paths if chart.name == "Chart.yaml" for file in _list_all_files(chart.parent / "templates")
     ]
-    yield from (file for file in found if is_manifest_file_name(file.name))
+    yield from (file for file in paths if is_manifest_file_name(file.name))
 
 
 def _list_all_files(directory: Path) -> list[Path]:

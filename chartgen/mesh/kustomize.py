@@ -6,11 +6,11 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any
 
 from chartgen.discovery.declarations import KUSTOMIZATION_NAMES
-from chartgen.findings import KeyPath, Rejected
+from chartgen.findings import KeyPath, Rejected, Span
 from chartgen.kubernetes import merge_keys
 from chartgen.kubernetes.accessors import as_map, get_map, iter_list_items
 from chartgen.mesh.documents import Document
-from chartgen.mesh.objects import MeshObject
+from chartgen.mesh.objects import MeshObject, PatchEntry
 from chartgen.mesh.reader import ManifestFile, read_manifests
 from chartgen.transforms import json_patch, strategic_merge
 from chartgen.values import tree
@@ -101,13 +101,15 @@ class KustomizeBuilder:
         for name in kustomization.list_paths("components"):
             if name not in parents and (component := self.find_kustomization(name)):
                 objects = self._apply(component, objects, (*parents, name))
-        for entry in kustomization.list_items(*_PATCH_FIELDS):
-            objects = self._apply_patch_entry(entry, kustomization, objects)
+        for field in _PATCH_FIELDS:
+            for index, entry in enumerate(kustomization.list_items(field)):
+                location = kustomization.document.locate((field, index))
+                objects = self._apply_patch_entry(entry, location, kustomization, objects)
         accounts = {object_.name for object_ in objects if object_.kind == "ServiceAccount"}
         return [_set_metadata(object_, kustomization, accounts) for object_ in objects]
 
     def _apply_patch_entry(
-        self, entry: Any, kustomization: Kustomization, objects: list[MeshObject]
+        self, entry: Any, location: Span, kustomization: Kustomization, objects: list[MeshObject]
     ) -> list[MeshObject]:
         fields = entry if isinstance(entry, dict) else {"patch" if "\n" in str(entry) else "path": entry}
         target = get_map(fields, "target")
@@ -123,14 +125,16 @@ class KustomizeBuilder:
             # the lines of an inline patch are not those of its file
             origin = None if "patch" in fields else document
             patched = (
-                _apply_patch(object_, patch, origin) if _is_target(object_, target or _identify(patch)) else object_
+                _apply_patch(object_, patch, origin, location)
+                if _is_target(object_, target or _get_implied_target(patch))
+                else object_
                 for object_ in objects
             )
             objects = [object_ for object_ in patched if object_ is not None] if patch else objects
         return objects
 
 
-def _identify(patch: Any) -> Mapping[str, Any]:
+def _get_implied_target(patch: Any) -> Mapping[str, Any]:
     """Return the target that a strategic merge patch names."""
     metadata = get_map(patch, "metadata")
     names = {"kind": as_map(patch).get("kind"), "name": metadata.get("name")}
@@ -161,12 +165,12 @@ def _is_target(object_: MeshObject, target: Mapping[str, Any]) -> bool:
     )
 
 
-def _apply_patch(object_: MeshObject, patch: Any, origin: Document | None) -> MeshObject | None:
+def _apply_patch(object_: MeshObject, patch: Any, origin: Document | None, location: Span) -> MeshObject | None:
     """Return the object after a strategic merge patch or a JSON patch, or None if the patch deletes it."""
     try:
         if isinstance(patch, list) and all(map(_is_json_operation, patch)):
             data = json_patch.apply_json_patch(object_.data, patch, str(object_), [])
-            return object_.derive(data) if isinstance(data, dict) else _mark_incomplete(object_)
+            return _record_patch(object_, data, None, location) if isinstance(data, dict) else _mark_incomplete(object_)
         if not isinstance(patch, dict):
             return _mark_incomplete(object_)
         # these fields only select the object
@@ -176,7 +180,14 @@ def _apply_patch(object_: MeshObject, patch: Any, origin: Document | None) -> Me
         data = strategic_merge.apply_merge_patch(object_.data, patch, object_.kind, [], lists=has_merge_keys)
     except strategic_merge.PatchError:
         return _mark_incomplete(object_)
-    return None if data is strategic_merge.DELETED else object_.derive(data, origin)
+    return None if data is strategic_merge.DELETED else _record_patch(object_, data, origin, location)
+
+
+def _record_patch(object_: MeshObject, data: Mapping[str, Any], origin: Document | None, location: Span) -> MeshObject:
+    """Return the object with patched data, and with the patch's location for the findings about that data."""
+    patched = object_.derive(data, origin)
+    patched.patch_entries += (PatchEntry(location, object_.data, data),)
+    return patched
 
 
 def _is_json_operation(operation: Any) -> bool:
@@ -193,11 +204,11 @@ def _mark_incomplete(object_: MeshObject) -> MeshObject:
 
 def _set_metadata(object_: MeshObject, kustomization: Kustomization, accounts: set[str]) -> MeshObject:
     """Apply a kustomization's namespace, name prefix and suffix, labels and annotations to an object."""
-    settings, data = kustomization.data, object_.data
-    prefix, suffix = settings.get("namePrefix") or "", settings.get("nameSuffix") or ""
-    if settings.get("namespace"):
+    fields, data = kustomization.data, object_.data
+    prefix, suffix = fields.get("namePrefix") or "", fields.get("nameSuffix") or ""
+    if fields.get("namespace"):
         key = "name" if object_.kind == "Namespace" else "namespace"
-        data = tree.replace_value(data, ("metadata", key), settings["namespace"])
+        data = tree.replace_value(data, ("metadata", key), fields["namespace"])
     if (prefix or suffix) and object_.kind not in _CLUSTER_KINDS:
         data = tree.replace_value(data, ("metadata", "name"), f"{prefix}{object_.name}{suffix}")
         account = object_.get_pod_map("spec").get("serviceAccountName")
@@ -207,7 +218,7 @@ def _set_metadata(object_: MeshObject, kustomization: Kustomization, accounts: s
             )
     for path, entries in _iter_common_entries(object_, kustomization):
         data = tree.replace_value(data, path, {**as_map(tree.get_value(data, path)), **entries}) if entries else data
-    is_incomplete = any(map(settings.get, _UNSUPPORTED_FIELDS))
+    is_incomplete = any(map(fields.get, _UNSUPPORTED_FIELDS))
     return object_.derive(data, is_incomplete=is_incomplete) if is_incomplete or data is not object_.data else object_
 
 

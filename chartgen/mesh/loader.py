@@ -13,10 +13,19 @@ from chartgen.mesh.kustomize import KustomizeBuilder
 from chartgen.mesh.objects import MeshObject
 from chartgen.mesh.reader import ManifestFile, has_objects, iter_valid_objects, read_manifests
 
-# the objects that affect a mesh workload without mentioning Consul
-_SUPPORTING_KIND = re.compile(r"""kind"?: *["']?(?:Service|ServiceAccount|Namespace)\b""")
+# the objects that affect the mesh without having one of Consul's annotations or API groups
+_SUPPORTING_OBJECT = re.compile(
+    r"""kind"?: *["']?(?:Service|ServiceAccount|Namespace)\b|gatewayClassName"?: *["']?consul"""
+)
 # a release of the Consul chart, or the files that deploy it, have these kinds without the chart's labels
-_NEUTRAL_KINDS = ("ConfigMap", "Secret", "CustomResourceDefinition", "HelmRepository", "OCIRepository", "GitRepository")
+_DEPLOYMENT_SUPPORT_KINDS = (
+    "ConfigMap",
+    "Secret",
+    "CustomResourceDefinition",
+    "HelmRepository",
+    "OCIRepository",
+    "GitRepository",
+)
 # how many directories above a file are searched for a kustomization that uses the file as a patch
 _MAX_PATCH_DEPTH = 2
 
@@ -45,7 +54,7 @@ def load_manifests(
 
 
 class _Loader:
-    """The state of one call of `load_manifests`."""
+    """Loads manifest files and kustomizations, reading each file once."""
 
     def __init__(self, read_text: TextReader, parse: Parser, only_mesh: bool) -> None:
         self._read, self._parse, self._only_mesh = read_text, parse, only_mesh
@@ -60,14 +69,14 @@ class _Loader:
         # kustomizations that include each other are all built
         included = {
             name
-            for directory, of_directory in inputs.items()
-            for name in of_directory
+            for directory, directory_inputs in inputs.items()
+            for name in directory_inputs
             if directory not in inputs.get(name, ())
         }
         groups = [
             self._builder.build(directory)
-            for directory, of_directory in inputs.items()
-            if directory not in included and (not self._only_mesh or any(map(self._has_mesh_marker, of_directory)))
+            for directory, directory_inputs in inputs.items()
+            if directory not in included and (not self._only_mesh or any(map(self._has_mesh_marker, directory_inputs)))
         ]
         loose_files = [
             self._load_file(name)
@@ -78,7 +87,7 @@ class _Loader:
             and not self._is_patch_file(name)
         ]
         groups += group_files(
-            [file._replace(objects=tuple(filter(_is_whole_object, file.objects))) for file in loose_files]
+            [file._replace(objects=tuple(filter(_is_complete_object, file.objects))) for file in loose_files]
         )
         groups = [[object_ for object_ in group if not is_part_of_consul(object_)] for group in groups]
         return ManifestSet([*filter(None, groups)], [*self._files.values()])
@@ -104,7 +113,7 @@ class _Loader:
         return (
             not self._only_mesh
             or self._has_mesh_marker(name)
-            or bool(_SUPPORTING_KIND.search(self._read_text(name) or ""))
+            or bool(_SUPPORTING_OBJECT.search(self._read_text(name) or ""))
         )
 
     def _is_patch_file(self, name: str) -> bool:
@@ -114,7 +123,7 @@ class _Loader:
         return any(name in kustomization.list_patch_files() for kustomization in kustomizations if kustomization)
 
 
-def _is_whole_object(object_: MeshObject) -> bool:
+def _is_complete_object(object_: MeshObject) -> bool:
     """Return False for a patch: a workload that has neither a selector nor an image, or a `$patch` directive."""
     if object_.pod_path is None or object_.get("spec", "selector"):
         return "$patch" not in object_.data
@@ -126,7 +135,7 @@ def is_application_file(text: str) -> bool:
     """Return whether manifests are an application's, rather than Consul's own or only what deploys a chart."""
     has_valid_objects = False
     for object_ in iter_valid_objects(text):
-        if not (object_.is_installer or object_.kind in _NEUTRAL_KINDS or is_part_of_consul(object_)):
+        if not (object_.is_installer or object_.kind in _DEPLOYMENT_SUPPORT_KINDS or is_part_of_consul(object_)):
             return True
         has_valid_objects = True
     # a template or a file with syntax errors

@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from typing import Any
+from typing import Any, NamedTuple
 
 from chartgen.discovery.installers import INSTALLER_KINDS
 from chartgen.findings import KeyPath, Span
@@ -11,6 +11,7 @@ from chartgen.mesh.documents import Document
 from chartgen.values import tree
 
 CONSUL_GROUP = "consul.hashicorp.com"
+GATEWAY_GROUP = "gateway.networking.k8s.io"
 # the path of the pod template, by API group and kind
 _POD_TEMPLATES: Mapping[tuple[str, str], KeyPath] = {
     ("", "Pod"): (),
@@ -26,6 +27,14 @@ _POD_TEMPLATES: Mapping[tuple[str, str], KeyPath] = {
 }
 
 
+class PatchEntry(NamedTuple):
+    """A patch in a kustomization, with an object's data before and after it."""
+
+    location: Span
+    before: Mapping[str, Any]
+    after: Mapping[str, Any]
+
+
 class MeshObject:
     """A Kubernetes object from a manifest or a cluster. Its data is not validated: any field may have any type."""
 
@@ -37,6 +46,7 @@ class MeshObject:
         "kind",
         "name",
         "namespace",
+        "patch_entries",
         "patches",
         "pod_path",
         "root",
@@ -62,6 +72,8 @@ class MeshObject:
         self.written: MeshObject | None = None
         # the strategic merge patches that were applied, in order
         self.patches: tuple[Document, ...] = ()
+        # all patches that were applied, including inline and JSON patches, in order
+        self.patch_entries: tuple[PatchEntry, ...] = ()
         # whether kustomize changes the object in further, unknown ways
         self.is_incomplete = False
 
@@ -72,6 +84,7 @@ class MeshObject:
         derived = MeshObject(data, self.document, self.root)
         derived.written, derived.is_incomplete = self.written or self, self.is_incomplete or is_incomplete
         derived.patches = (*self.patches, patch) if patch else self.patches
+        derived.patch_entries = self.patch_entries
         return derived
 
     @property
@@ -102,7 +115,8 @@ class MeshObject:
 
     def is_in_file(self, name: str) -> bool:
         """Return whether a file defines or patches the object."""
-        return any(document is not None and document.name == name for document in (self.document, *self.patches))
+        is_patched = any(entry.location.source == name for entry in self.patch_entries)
+        return is_patched or any(document and document.name == name for document in (self.document, *self.patches))
 
     def is_as_written(self, path: KeyPath) -> bool:
         """Return whether kustomize leaves the value at a path as the object's manifest has it."""
@@ -115,6 +129,11 @@ class MeshObject:
         for patch in reversed(self.patches):
             if path in patch.parse().spans and tree.get_value(patch.parse().data, path) == self.get(*path):
                 return patch.locate(path, at_value=at_value)
+        value = self.get(*path)
+        entry: PatchEntry
+        for entry in () if isinstance(value, dict | list) else reversed(self.patch_entries):
+            if tree.get_value(entry.before, path) != tree.get_value(entry.after, path) == value:
+                return entry.location
         return self.document.locate((*self.root, *path), at_value=at_value)
 
 

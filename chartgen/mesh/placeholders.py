@@ -2,9 +2,10 @@
 
 import re
 
-_PLACEHOLDER = re.compile(r"\$\{|\$\([A-Z]|\{\{|<[A-Za-z][\w -]*>|\bENC\[")
+# the injector itself replaces $POD_NAME
+_PLACEHOLDER = re.compile(r"\$[{(]|^\$(?!POD_NAME$)[A-Z_]+$|\{\{|<[A-Za-z][\w -]*>|\bENC\[")
 
 
-def is_substituted_later(value: object) -> bool:
+def has_placeholder(value: object) -> bool:
     """Return whether a value is a string with a placeholder, such as `${NAME}`."""
     return isinstance(value, str) and _PLACEHOLDER.search(value) is not None

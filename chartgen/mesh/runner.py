@@ -8,7 +8,7 @@ from chartgen.findings import Finding, Fix, Weight
 from chartgen.mesh.check import Check, Problem, index_checks
 from chartgen.mesh.context import Installation, MeshContext
 from chartgen.mesh.objects import MeshObject, ObjectSet
-from chartgen.mesh.placeholders import is_substituted_later
+from chartgen.mesh.placeholders import has_placeholder
 from chartgen.mesh.reader import read_manifests
 from chartgen.schema import consul_versions
 from chartgen.values.access_tracking import InvalidValueError
@@ -50,10 +50,13 @@ def check_groups(
         if subjects := [object_ for object_ in group if only_file is None or object_.is_in_file(only_file)]:
             results.append(check_objects(ObjectSet(group), installation, subjects))
     findings = [entry for result in results for entry in result.findings]
-    if len(groups) > 1 and (doubted := {entry.object: None for entry in findings if entry.finding.severity != "error"}):
-        everything = ObjectSet(object_ for group in groups for object_ in group)
+    if len(groups) > 1 and (
+        warned_objects := {entry.object: None for entry in findings if entry.finding.severity != "error"}
+    ):
+        all_objects = ObjectSet(object_ for group in groups for object_ in group)
         confirmed = {
-            (object_, finding.code) for object_, finding in check_objects(everything, installation, doubted).findings
+            (object_, finding.code)
+            for object_, finding in check_objects(all_objects, installation, warned_objects).findings
         }
         findings = [
             entry
@@ -67,7 +70,7 @@ def check_objects(
     objects: ObjectSet, installation: Installation, subjects: Iterable[MeshObject] | None = None
 ) -> MeshResult:
     """Run the checks on all objects, or only on `subjects`. The findings are neither filtered nor redacted."""
-    run = _Run(objects, installation)
+    runner = _CheckRunner(objects, installation)
     checks_by_kind: dict[tuple[str, str], list[Check]] = {}
     findings: list[ObjectFinding] = []
     with installation.target.use_consul():
@@ -75,34 +78,44 @@ def check_objects(
             kind = (object_.group, object_.kind)
             if kind not in checks_by_kind:
                 checks_by_kind[kind] = [check for check in index_checks().values() if check.applies_to(object_)]
-            of_object = [finding for check in checks_by_kind[kind] for finding in run.iter_findings(check, object_)]
-            findings += (ObjectFinding(object_, finding) for finding in sorted(of_object, key=lambda f: f.spans[0]))
-    return MeshResult(tuple(findings), frozenset(run.skipped))
+            object_findings = [
+                finding for check in checks_by_kind[kind] for finding in runner.iter_findings(check, object_)
+            ]
+            findings += (
+                ObjectFinding(object_, finding) for finding in sorted(object_findings, key=lambda f: f.spans[0])
+            )
+    return MeshResult(tuple(findings), frozenset(runner.skipped))
 
 
-class _Run:
-    """The state of one call of `check_objects`."""
+class _CheckRunner:
+    """Runs checks on one set of objects, and records the checks that were skipped."""
 
     def __init__(self, objects: ObjectSet, installation: Installation) -> None:
         self.objects, self.installation = objects, installation
         self.skipped: set[str] = set()
         self._contexts: dict[str, MeshContext] = {}
+        self._previous_consul = _find_previous_consul_version(installation.old_chart_version)
 
     def iter_findings(self, check: Check, object_: MeshObject) -> Iterator[Finding]:
         """Yield a check's findings. If the Consul version is unknown, only those of every version can be errors."""
         target = self.installation.target
         problems = self._list_problems(check, object_)
+        if problems and self._previous_consul:
+            # the chart is between two supported versions; drop the rules that came with the later one
+            with consul_versions.use_consul_version(self._previous_consul, explicit=False):
+                previous_paths = {problem.path for problem in self._list_problems(check, object_)}
+            problems = [problem for problem in problems if problem.path in previous_paths]
         certain_paths = {problem.path for problem in problems}
         for version in consul_versions.load_supported_versions() if problems and not target.is_known("consul") else ():
             with consul_versions.use_consul_version(version, explicit=False):
                 certain_paths &= {problem.path for problem in self._list_problems(check, object_)}
         for problem in problems:
-            if problem.path not in certain_paths:
+            if problem.path not in certain_paths or not self.installation.is_supported:
                 advice = "for another version, pass --consul"
                 advice = advice if self.installation.is_supported else "not verified for the pinned chart version"
                 hint = f"{problem.hint} (this assumes Consul {target.consul}; {advice})".lstrip()
                 problem = problem._replace(is_uncertain=True, hint=hint)
-            yield _make_finding(check.code, self._choose_weight(check, object_, problem), object_, problem)
+            yield make_finding(check.code, self._choose_weight(check, object_, problem), object_, problem)
 
     def _list_problems(self, check: Check, object_: MeshObject) -> list[Problem]:
         """Return the problems that a check finds for the current Consul version before it needs an unknown value."""
@@ -114,18 +127,26 @@ class _Run:
             problems.extend(check.function(object_, self._contexts[version]))
         except InvalidValueError:
             self.skipped.add(check.code)
-        return [problem for problem in problems if not _has_placeholder(object_, problem)]
+        return [problem for problem in problems if not _is_about_placeholder(object_, problem)]
 
     def _choose_weight(self, check: Check, object_: MeshObject, problem: Problem) -> Weight:
         """Return the check's weight if the problem is certain, and otherwise that of a warning."""
         is_doubtful = (
             problem.is_uncertain
             or (problem.is_from_absence and not self.objects.is_complete)
-            or not self.installation.is_supported
             or object_.is_incomplete
             or any(other.is_incomplete or _can_be_unrelated(object_, other) for other, _ in problem.related)
         )
         return "unwise" if is_doubtful else check.weight
+
+
+def _find_previous_consul_version(chart_version: str | None) -> str | None:
+    """Return the newest supported Consul version whose chart is older than a chart version, or None."""
+    if chart_version is None:
+        return None
+    parse, supported = consul_versions.parse_version_number, consul_versions.load_supported_versions().values()
+    older = [version.name for version in supported if parse(version.control_plane) < parse(chart_version)]
+    return older[-1] if older else None
 
 
 def _can_be_unrelated(object_: MeshObject, other: MeshObject) -> bool:
@@ -142,15 +163,16 @@ def _can_be_unrelated(object_: MeshObject, other: MeshObject) -> bool:
     return is_equivalent and posixpath.dirname(other.document.name) != posixpath.dirname(object_.document.name)
 
 
-def _has_placeholder(object_: MeshObject, problem: Problem) -> bool:
+def _is_about_placeholder(object_: MeshObject, problem: Problem) -> bool:
     """Return whether a problem is about text in a manifest that is replaced before the manifest is applied."""
     if object_.document is None:
         return False
     values = (other.get(*path) for other, path in ((object_, problem.path), *problem.related))
-    return any(map(is_substituted_later, (problem.message, problem.found, *values)))
+    return any(map(has_placeholder, (problem.message, problem.found, *values)))
 
 
-def _make_finding(code: str, weight: Weight, object_: MeshObject, problem: Problem) -> Finding:
+def make_finding(code: str, weight: Weight, object_: MeshObject, problem: Problem) -> Finding:
+    """Convert a problem to a finding with locations."""
     spans = (
         object_.locate(problem.path, at_value=problem.at_value),
         *(other.locate(path) for other, path in problem.related),

@@ -171,3 +171,60 @@ def test_values_alone_load_no_manifest_code() -> None:
     command = [sys.executable, "-X", "importtime", "-m", "chartgen", "check", "--ignore", "pod-*", "values.yaml"]
     imports = subprocess.run(command, capture_output=True, text=True, check=True).stderr
     assert "chartgen.rules" in imports and "chartgen.mesh" not in imports
+
+
+def test_empty_pipe_or_directory_fails_but_an_empty_layer_passes() -> None:
+    Path("empty").mkdir()
+    write_files({"layer.yaml": ""})
+    assert check("-f", "values.yaml", "-") == (2, ["error nothing-checked <stdin>:1"])
+    assert check("values.yaml", "empty") == (2, ["error nothing-checked empty:1"])
+    assert check("-f", "-", "values.yaml")[0] == check("-f", "values.yaml", "layer.yaml")[0] == 0
+
+
+def test_value_from_an_inline_patch_is_located_in_the_kustomization() -> None:
+    patch = "- target: {kind: ServiceDefaults}\n  patch: '[{op: replace, path: /spec/protocol, value: udp}]'\n"
+    write_files({"base/web.yaml": make_resource("ServiceDefaults", "web", "{protocol: http}")})
+    write_files({"base/kustomization.yaml": f"resources: [web.yaml]\npatches:\n{patch}"})
+    assert check("values.yaml", "base") == (1, ["error resource-rejected base/kustomization.yaml:3"])
+
+
+@pytest.mark.parametrize(
+    ("version", "manifest", "code"),
+    [
+        ("0.23.1", make_deployment("web"), "pod-service-missing"),
+        ("0.34.1", make_deployment("web", connect_service_protocol="http"), "annotation-unsupported"),
+        (
+            "0.49.8",
+            make_resource("ServiceResolver", "web", "{failover: {'*': {datacenters: [b]}}}"),
+            "feature-disabled",
+        ),
+        ("1.9.0", make_resource("TerminatingGateway", "edge"), "terminating-gateways-disabled"),
+    ],
+)
+def test_rules_of_later_versions_do_not_apply_to_a_pinned_chart(version: str, manifest: str, code: str) -> None:
+    write_files({"values.yaml": "{}", "app.yaml": manifest})
+    assert code in str(check("values.yaml", "app.yaml"))
+    assert code not in str(check("--chart-version", version, "values.yaml", "app.yaml"))
+
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        {"install.sh": "helm install consul hashicorp/consul --version 1.6.3 -f values.yaml\n"},
+        {
+            "values.yaml": "global: {imageK8S: 'hashicorp/consul-k8s-control-plane:1.0.2'}\nconnectInject: {enabled: true}"
+        },
+    ],
+)
+def test_search_applies_the_pinned_version_to_manifests(files: dict[str, str]) -> None:
+    ports = "          ports: [{name: a, containerPort: 80}, {name: b, containerPort: 81}]\n"
+    write_files({"app.yaml": make_deployment("web") + ports + make_service("web")})
+    assert "multiport-disabled" in str(check("."))
+    write_files(files)
+    assert "multiport-disabled" not in str(check("."))
+
+
+def test_search_checks_a_gateway_of_consuls_class() -> None:
+    gateway = "apiVersion: gateway.networking.k8s.io/v1alpha2\nkind: Gateway\nmetadata: {name: edge}\n"
+    write_files({"gateway.yaml": f"{gateway}spec: {{gatewayClassName: consul}}\n", "app.yaml": TYPO})
+    assert "warning resource-kind-unknown gateway.yaml:1" in check(".")[1]

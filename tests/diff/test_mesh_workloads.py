@@ -48,3 +48,9 @@ def test_unreadable_manifest_fails_the_comparison() -> None:
     write_files({"apps/broken.yaml": f"{make_service('db')}  bad: a: b\n"})
     result = run_chartgen("diff", "values.yaml", "values.yaml", "--manifests", "apps")
     assert result.returncode == 1 and "apps/broken.yaml:9" in result.stderr
+
+
+def test_workload_without_a_namespace_is_listed_only_if_more_namespaces_are_excluded() -> None:
+    narrow, warning = "values.yaml,connectInject.k8sAllowNamespaces={shop}", "Deployment/api: the pod will not get"
+    assert warning in run_chartgen("diff", "values.yaml", narrow, "--manifests", "apps").stdout
+    assert warning not in run_chartgen("diff", narrow, "values.yaml", "--manifests", "apps").stdout

@@ -48,7 +48,7 @@ def annotation_misplaced(object_: MeshObject, context: MeshContext) -> Iterator[
         message = (
             f"{use.key} has no effect as {'a label' if use.field == 'labels' else f'an {_NOUNS[use.field]}'} of {owner}"
         )
-        if (target := _find_right_map(object_, use)) is None:
+        if (target := _find_correct_map(object_, use)) is None:
             yield Problem(message, use.path, f"set it as {' or '.join(entry.placement.location for entry in entries)}")
         else:
             # a selector may depend on a label
@@ -61,7 +61,8 @@ def annotation_misplaced(object_: MeshObject, context: MeshContext) -> Iterator[
 def annotation_unsupported(object_: MeshObject, context: MeshContext) -> Iterator[Problem]:
     """This Consul version ignores the annotation, because it was removed or belongs to a later version."""
     for use in list_key_uses(object_, context):
-        obsolete = annotations.index_obsolete_keys().get(use.key)
+        # charts before 1.0 still read many of the obsolete keys
+        obsolete = None if context.is_chart_before("1.0.0") else annotations.index_obsolete_keys().get(use.key)
         # the chart still sets mesh-inject: "false" on its own pods
         if obsolete and not _is_false(use):
             fix = _rename_key(object_, use, obsolete.replacement) if obsolete.replacement else None
@@ -85,11 +86,18 @@ def annotation_unused(object_: MeshObject, context: MeshContext) -> Iterator[Pro
             hint = "remove it; connectInject.consulNamespaces in the values chooses the Consul namespace"
             yield Problem(f"{use.key} has no effect, because the injector sets it", use.path, hint)
         elif use.entry and (feature := use.entry.needs) and not _is_false(use):
+            # multi-service-feature reports that the annotation gets the pod rejected
+            if use.name == "enable-metrics-merging" and _has_several_services(object_, context):
+                continue
             is_supported = not use.entry.since or is_consul_at_least(use.entry.since)
             if is_supported and is_feature_enabled(feature, object_, context) is False:
                 yield Problem(
                     f"{use.key} has no effect without {feature.name}", use.path, f"{feature.hint}, or remove it"
                 )
+
+
+def _has_several_services(workload: MeshObject, context: MeshContext) -> bool:
+    return get_pod(workload, context).has_several_services
 
 
 def _report_uninjected_pod(workload: MeshObject, uses: list[KeyUse], context: MeshContext) -> Iterator[Problem]:
@@ -118,7 +126,7 @@ def _rename_key(object_: MeshObject, use: KeyUse, key: str) -> Fix | None:
     return None if key in object_.get_map(*use.path[:-1]) else Fix("rename", use.path, key)
 
 
-def _find_right_map(object_: MeshObject, use: KeyUse) -> KeyPath | None:
+def _find_correct_map(object_: MeshObject, use: KeyUse) -> KeyPath | None:
     """Return the path of the map in the same object where Consul reads a key, or None."""
     path, kind = ((), object_.kind) if object_.pod_path is None else (object_.pod_path, "Pod")
     for entry in annotations.find_annotations(use.key):
@@ -132,7 +140,7 @@ def _is_harmless_copy(object_: MeshObject, use: KeyUse, context: MeshContext) ->
     """Return whether a misplaced key is also in the right place, as with kustomize's `commonAnnotations`."""
     if _is_selected_label(use, context):
         return True
-    if (target := _find_right_map(object_, use)) is not None and object_.get(*target, use.key) == use.value:
+    if (target := _find_correct_map(object_, use)) is not None and object_.get(*target, use.key) == use.value:
         return True
     if object_.pod_path is not None:
         return False

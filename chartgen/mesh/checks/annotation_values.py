@@ -11,8 +11,9 @@ from chartgen.mesh.check import Problem, check, is_any_object
 from chartgen.mesh.context import MeshContext
 from chartgen.mesh.features import is_feature_enabled
 from chartgen.mesh.objects import MeshObject
+from chartgen.mesh.placeholders import has_placeholder
 from chartgen.mesh.pods.injection import is_excluded, is_injected
-from chartgen.mesh.pods.pod import Pod, get_pod, has_variable
+from chartgen.mesh.pods.pod import Pod, get_pod
 from chartgen.schema.annotations import OUTCOMES, Annotation, Outcome
 from chartgen.schema.consul_versions import is_consul_at_least
 
@@ -30,7 +31,7 @@ def annotation_malformed(object_: MeshObject, context: MeshContext) -> Iterator[
     """
     uses = list_key_uses(object_, context)
     for use in uses:
-        if not has_variable(use.key) and (expected := formats.check_annotation_key(use.key)):
+        if not has_placeholder(use.key) and (expected := formats.check_annotation_key(use.key)):
             yield Problem(f"Kubernetes will reject the key {use.key}", use.path, "rename the key", expected=expected)
         elif use.value is None:
             yield Problem(f"{use.key} has no value", use.path, "set a value, or remove the key", is_uncertain=True)
@@ -71,7 +72,7 @@ def annotation_invalid(object_: MeshObject, context: MeshContext) -> Iterator[Pr
     """
     for use in list_key_uses(object_, context):
         entry, text = use.entry, use.value
-        if not entry or not isinstance(text, str) or has_variable(text) or (not text and entry.can_be_empty):
+        if not entry or not isinstance(text, str) or has_placeholder(text) or (not text and entry.can_be_empty):
             continue
         pod = get_pod(object_, context) if use.kind == "Pod" else None
         if (entry.since and not is_consul_at_least(entry.since)) or is_valid_value(text, entry.type, object_, pod):
@@ -89,7 +90,11 @@ def annotation_invalid(object_: MeshObject, context: MeshContext) -> Iterator[Pr
             at_value=True,
             is_uncertain=not is_parsed or outcome in ("ignored", "unchecked"),
         )
-        yield pod.qualify_problem(problem, "transparent-proxy") if pod and use.name == "consul-dns" else problem
+        yield (
+            pod.allow_for_namespace_labels(problem, "transparent-proxy")
+            if pod and use.name == "consul-dns"
+            else problem
+        )
 
 
 def _is_parsed(entry: Annotation, object_: MeshObject, context: MeshContext) -> bool:

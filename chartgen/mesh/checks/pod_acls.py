@@ -5,8 +5,9 @@ from collections.abc import Iterator
 
 from chartgen.kubernetes.accessors import as_map
 from chartgen.mesh.check import Problem, check, is_workload
+from chartgen.mesh.placeholders import has_placeholder
 from chartgen.mesh.pods.injection import for_injected_pods
-from chartgen.mesh.pods.pod import Pod, has_variable
+from chartgen.mesh.pods.pod import Pod
 from chartgen.mesh.pods.services import list_registering_services
 from chartgen.schema.annotations import OUTCOMES, PREFIX
 
@@ -67,7 +68,7 @@ def pod_account_mismatch(pod: Pod) -> Iterator[Problem]:
         return
     services = [] if pod.service_names else list_registering_services(pod)
     names = pod.service_names or [service.name for service in services]
-    if len(names) == 1 and names[0] != pod.account_name and not has_variable(names[0]):
+    if len(names) == 1 and names[0] != pod.account_name and not has_placeholder(names[0]):
         yield Problem(
             f"{OUTCOMES['stuck']}, because ACLs require its ServiceAccount ({pod.account_name}) to have the name of its "
             f"service ({names[0]})",

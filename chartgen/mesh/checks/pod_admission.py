@@ -11,7 +11,7 @@ from chartgen.mesh.check import Problem, check, is_workload
 from chartgen.mesh.context import MeshContext
 from chartgen.mesh.objects import MeshObject
 from chartgen.mesh.pods import strconv
-from chartgen.mesh.pods.injection import find_exclusion, for_injected_pods
+from chartgen.mesh.pods.injection import find_exclusion, for_injected_pods, is_injection_requested
 from chartgen.mesh.pods.pod import DATA_VOLUME, INIT_CONTAINER, SIDECAR, SIDECAR_USER, Pod, get_pod
 from chartgen.schema.annotations import PREFIX
 
@@ -33,8 +33,7 @@ def injection_skipped(workload: MeshObject, context: MeshContext) -> Iterator[Pr
     if has_sidecar and pod.get_annotation("connect-inject-status"):
         return
     text = pod.get_annotation("connect-inject")
-    is_wanted = context.values["connectInject"]["default"] if text is None else strconv.parse_bool(text)
-    exclusion = find_exclusion(pod) if is_wanted else None
+    exclusion = find_exclusion(pod) if is_injection_requested(pod) else None
     # with injection by default, only the pod's own metadata can exclude it by accident
     if exclusion and (text or exclusion.path[-1] in ("app", f"{PREFIX}connect-inject-status")):
         message = f"the pod will not get a sidecar, because {exclusion.message}"
@@ -51,7 +50,7 @@ def pod_dns_config(pod: Pod) -> Iterator[Problem]:
             (*pod.spec_path, "dnsConfig"),
             f'remove dnsConfig, or add the annotation {PREFIX}consul-dns: "false"',
         )
-        yield pod.qualify_problem(problem, "transparent-proxy", "consul-dns")
+        yield pod.allow_for_namespace_labels(problem, "transparent-proxy", "consul-dns")
 
 
 @check("error", is_workload)
@@ -176,7 +175,6 @@ def pod_security_level(pod: Pod) -> Iterator[Problem]:
             pod.get_annotation_path("transparent-proxy"),
             f'set connectInject.cni.enabled: true in the values, or annotate the pod with {PREFIX}transparent-proxy: "false"',
             related=((namespace, _ENFORCE_LABEL),),
-            is_uncertain=pod.workload.namespace is None,
         )
 
 

@@ -32,7 +32,7 @@ def multi_service_feature(pod: Pod) -> Iterator[Problem]:
                 pod.get_annotation_path("connect-service"),
                 f'set the annotation {PREFIX}{name}: "false"',
             )
-            yield pod.qualify_problem(problem, name) if name == "transparent-proxy" else problem
+            yield pod.allow_for_namespace_labels(problem, name) if name == "transparent-proxy" else problem
 
 
 @check("warning", is_workload)

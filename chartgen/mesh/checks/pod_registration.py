@@ -9,9 +9,10 @@ from chartgen.mesh.check import Problem, check, is_any_object, is_workload
 from chartgen.mesh.context import MeshContext
 from chartgen.mesh.features import is_feature_enabled
 from chartgen.mesh.objects import MeshObject
+from chartgen.mesh.placeholders import has_placeholder
 from chartgen.mesh.pods import services
 from chartgen.mesh.pods.injection import for_injected_pods
-from chartgen.mesh.pods.pod import PROBES, Pod, has_variable, read_text
+from chartgen.mesh.pods.pod import PROBES, Pod, read_scalar
 from chartgen.schema.annotations import OUTCOMES, PREFIX
 
 _STUCK = OUTCOMES["stuck"]
@@ -19,6 +20,8 @@ _META_PREFIX = f"{PREFIX}service-meta-"
 # the metadata that the injector adds to each service
 _ADDED_META = ("pod-name", "pod-uid", "k8s-namespace", "k8s-service-name", "managed-by", "synthetic-node")
 _MAX_META_ENTRIES, _MAX_META_BYTES = 64, 512
+# older charts register a pod from its init container, without a Service
+_FIRST_CHART_WITH_ENDPOINTS_CONTROLLER = "0.32.0"
 
 
 @check("error", is_workload)
@@ -27,6 +30,8 @@ def pod_service_missing(pod: Pod) -> Iterator[Problem]:
     """Every mesh pod needs a Service that selects it, even a client or a Job, and one for each name if it has several
     services. Otherwise it hangs in its init container.
     """
+    if pod.context.is_chart_before(_FIRST_CHART_WITH_ENDPOINTS_CONTROLLER):
+        return
     chosen, chosen_path = pod.get_annotation("kubernetes-service"), pod.get_annotation_path("kubernetes-service")
     if pod.has_several_services and chosen is not None:
         message = f"{_STUCK}, because kubernetes-service limits it to one of its services"
@@ -46,7 +51,7 @@ def _check_named_service(pod: Pod, name: str, annotation: str) -> Iterator[Probl
         message = f'no Service named "{name}" was found; without it, {_STUCK}'
         hint = f"add a Service with this name that selects the pod, or correct {annotation}"
         yield Problem(message, path, hint, at_value=True, is_from_absence=True)
-    elif obstacle := services.find_obstacle(service, pod):
+    elif obstacle := services.find_registration_obstacle(service, pod):
         message = f"{_STUCK}, because {service} {obstacle.reason}"
         # kustomize can add the labels and the selector
         is_uncertain = not service.get("spec", "selector") or not pod.workload.get_pod_map("metadata", "labels")
@@ -58,7 +63,7 @@ def _report_unselected_pod(pod: Pod) -> Problem:
     """Report a pod without a Service, and explain what is wrong with the Service that was probably meant for it."""
     path = (*pod.path, "metadata", "labels")
     service = next(iter(services.list_selecting_services(pod)), pod.find_local_object("Service", pod.workload.name))
-    if service and (obstacle := services.find_obstacle(service, pod)):
+    if service and (obstacle := services.find_registration_obstacle(service, pod)):
         message = f"{service} {obstacle.reason}; without another Service, {_STUCK}"
         return Problem(message, path, obstacle.hint, related=((service, obstacle.path),), is_from_absence=True)
     message = f"no Service in its namespace was found that selects the pod; without one, {_STUCK}"
@@ -70,7 +75,11 @@ def _report_unselected_pod(pod: Pod) -> Problem:
 @for_injected_pods
 def pod_service_ambiguous(pod: Pod) -> Iterator[Problem]:
     """A pod that several Services select is registered once for each, and then hangs in its init container."""
-    selecting = [] if pod.service_names else services.list_registering_services(pod)
+    selecting = (
+        []
+        if pod.service_names or pod.context.is_chart_before(_FIRST_CHART_WITH_ENDPOINTS_CONTROLLER)
+        else services.list_registering_services(pod)
+    )
     if len(selecting) > 1:
         yield Problem(
             f"{_STUCK}, because several Services select it: {', '.join(service.name for service in selecting)}",
@@ -91,10 +100,10 @@ def pod_port_name_unknown(pod: Pod) -> Iterator[Problem]:
     for container_path, container in pod.iter_containers():
         for probe in PROBES:
             path = (*container_path, probe, "httpGet", "port")
-            name = read_text(get_map(container.get(probe), "httpGet").get("port"), path)
+            name = read_scalar(get_map(container.get(probe), "httpGet").get("port"), path)
             if name and pod.resolve_port(name) is None and pod.overwrites_probes:
                 message = f'{_STUCK}, because its {probe} uses the unknown port "{name}"'
-                yield pod.qualify_problem(Problem(message, path, hint, at_value=True), "transparent-proxy")
+                yield pod.allow_for_namespace_labels(Problem(message, path, hint, at_value=True), "transparent-proxy")
     for service in services.list_registering_services(pod):
         # the injector reads the ports of a Service with a cluster IP until it finds the service's port
         for port in services.list_service_ports(service, pod) if service.get("spec", "clusterIP") != "None" else ():
@@ -103,7 +112,7 @@ def pod_port_name_unknown(pod: Pod) -> Iterator[Problem]:
                 message = f'{_STUCK}, because {service} targets the unknown port "{port.target}"'
                 related = ((service, (*port.path, "targetPort")),)
                 problem = Problem(message, (*pod.spec_path, "containers"), hint, related=related)
-                yield pod.qualify_problem(problem, "transparent-proxy")
+                yield pod.allow_for_namespace_labels(problem, "transparent-proxy")
             if pod.default_service_port in (None, number, service.get(*port.path, "port")):
                 break
 
@@ -119,7 +128,7 @@ def service_meta_invalid(object_: MeshObject, context: MeshContext) -> Iterator[
         return
     outcome = _STUCK if object_.pod_path is not None else "the Service will not be synced"
     for use in uses:
-        if not has_variable(use.key) and (problem := _check_meta_entry(use, object_)):
+        if not has_placeholder(use.key) and (problem := _check_meta_entry(use, object_)):
             yield problem._replace(message=f"{outcome}, because {problem.message}")
     names = {use.key.removeprefix(_META_PREFIX) for use in uses}.union(_ADDED_META if uses[0].kind == "Pod" else ())
     if len(names) > _MAX_META_ENTRIES:
@@ -136,7 +145,7 @@ def _check_meta_entry(use: KeyUse, object_: MeshObject) -> Problem | None:
         return Problem("metadata names that start with consul- are reserved", use.path, rename)
     if len(text.encode(errors="replace")) > _MAX_META_BYTES:
         return Problem(f"the metadata {name} is too long", use.path, f"shorten it to {_MAX_META_BYTES} bytes")
-    if use.kind != "Pod" or has_variable(text):
+    if use.kind != "Pod" or has_placeholder(text):
         return None
     own_values = {
         "pod-name": ("$POD_NAME", object_.name if object_.kind == "Pod" else None),

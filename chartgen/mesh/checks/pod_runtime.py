@@ -9,7 +9,7 @@ from chartgen.mesh.context import MeshContext
 from chartgen.mesh.objects import MeshObject
 from chartgen.mesh.pods import services, strconv, upstreams
 from chartgen.mesh.pods.injection import for_injected_pods, is_injected
-from chartgen.mesh.pods.pod import INIT_USER, PROBES, Pod, get_pod, read_text
+from chartgen.mesh.pods.pod import INIT_USER, PROBES, Pod, get_pod, read_scalar
 from chartgen.schema.annotations import PREFIX
 
 _ADMIN_PORT, _INBOUND_PORT, _HEALTH_PORT, _OUTBOUND_PORT, _DNS_PORT = 19000, 20000, 21000, 15001, 8600
@@ -99,7 +99,7 @@ def pod_probe_intercepted(pod: Pod) -> Iterator[Problem]:
     for container_path, container in pod.iter_containers():
         for probe, handler in ((probe, handler) for probe in PROBES for handler in ("tcpSocket", "grpc", "httpGet")):
             path = (*container_path, probe, handler)
-            number = pod.resolve_port(read_text(get_map(container.get(probe), handler).get("port"), path) or "none")
+            number = pod.resolve_port(read_scalar(get_map(container.get(probe), handler).get("port"), path) or "none")
             if number is None or not pod.uses_transparent_proxy or _is_excluded_inbound(pod, number):
                 continue
             if handler != "httpGet" or not pod.overwrites_probes:
@@ -158,7 +158,7 @@ def service_name_shared(pod: Pod) -> Iterator[Problem]:
         first = context.memoize(_index_first_workloads).get(name, pod.workload)
         if first.namespace == namespace:
             continue
-        if not (context.facts.namespaces and context.values["connectInject"]["consulNamespaces"]["mirroringK8S"]):
+        if not context.mirrors_namespaces:
             message = f"the service {name} also runs in the namespace {first.namespace}; Consul will treat both as one"
             hint = f"if they are different services, give one another name with {PREFIX}connect-service"
             yield Problem(message, ("metadata", "namespace"), hint, related=((first, ("metadata", "namespace")),))

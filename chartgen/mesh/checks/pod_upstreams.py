@@ -67,12 +67,12 @@ def upstream_unreachable(pod: Pod) -> Iterator[Problem]:
     namespaces, `db.shop` is the name of one service.
     """
     for upstream in upstreams.parse_upstreams(pod)[0]:
-        if mistake := _find_misreading(upstream, pod):
+        if mistake := _find_upstream_mistake(upstream, pod):
             message = f'the upstream "{upstream.entry}" {mistake[0]}'
             yield Problem(message, pod.get_annotation_path(ANNOTATION), mistake[1], at_value=True)
 
 
-def _find_misreading(upstream: Upstream, pod: Pod) -> tuple[str, str] | None:
+def _find_upstream_mistake(upstream: Upstream, pod: Pod) -> tuple[str, str] | None:
     """Return what is wrong with an upstream, and a hint."""
     if upstream.local_port > MAX_PORT:
         return f"has a local port above {MAX_PORT}", "use a lower port"

@@ -15,7 +15,7 @@ _TARGET_KINDS: tuple[str, ...] = ("ServiceSplitter", "ServiceResolver")
 
 
 def _describe_protocol(protocol: Protocol) -> str:
-    """Say which protocol a service has, and why if no ServiceDefaults sets it."""
+    """Describe a service's protocol, and its origin unless a ServiceDefaults sets it."""
     text = f"{protocol.service.name} has the protocol {protocol.name}"
     is_explicit = any(resource.get(*path) for resource, path in protocol.origin)
     if protocol.is_declared:
@@ -91,11 +91,11 @@ def protocol_mismatch(resource: MeshObject, context: MeshContext) -> Iterator[Pr
         is_certain = other.is_declared and (
             own.is_declared or (other.name == "tcp" and link.type in ("route", "split"))
         )
-        wrong, right = (own, other) if own.name == "tcp" else (other, own)
+        incorrect, correct = (own, other) if own.name == "tcp" else (other, own)
         yield Problem(
             f"{_describe_protocol(own)}, but the {link.type} target {_describe_protocol(other)}",
             link.path,
-            _suggest_protocol(wrong, right.name),
+            _suggest_protocol(incorrect, correct.name),
             related=(*own.origin, *other.origin),
             is_from_absence=not is_certain,
             is_uncertain=not _is_always_compiled(link, resource, chains),
@@ -245,7 +245,7 @@ def _index_exported_services(context: MeshContext) -> Mapping[tuple[str, Service
     """Return the export to a peer whose chain includes each kind and service."""
     chains = index_chains(context)
     exported: dict[Service, Related] = {}
-    wildcards: dict[str, Related] = {}
+    wildcards: dict[str | None, Related] = {}
     for resource in context.objects.list_kind("ExportedServices", CONSUL_GROUP):
         for index, entry in enumerate(chains.get_spec(resource).get("services", ())):
             if any(consumer.get("peer") for consumer in entry.get("consumers", ())):

@@ -22,7 +22,7 @@ _UNIQUELY_NAMED_KINDS = (
 )
 
 
-class Feature(NamedTuple):
+class RequiredFeature(NamedTuple):
     """A configuration of the Helm values that a field needs."""
 
     is_enabled: Callable[[MeshContext], bool]
@@ -38,26 +38,29 @@ def _has_global_config_token(context: MeshContext) -> bool:
 
 
 # the values of `needs` in field rules, except `enterprise`
-FEATURES: Mapping[str, Feature] = {
-    "namespaces": Feature(
+FEATURES: Mapping[str, RequiredFeature] = {
+    "namespaces": RequiredFeature(
         lambda context: context.facts.namespaces,
         "Consul namespaces, which the values do not enable",
         "remove the field; with Consul Enterprise, you can set global.enableConsulNamespaces instead",
     ),
-    "partitions": Feature(
+    "partitions": RequiredFeature(
         lambda context: context.facts.partitions,
         "admin partitions, which the values do not enable",
         "remove the field; with Consul Enterprise, you can set global.adminPartitions.enabled instead",
     ),
-    "default-partition": Feature(
+    "default-partition": RequiredFeature(
         lambda context: get_partition(context) in ("", "default"),
         "the default admin partition",
         "remove the field, or apply the resource in the cluster of the default partition",
     ),
-    "explicit-default-partition": Feature(
-        lambda context: get_partition(context) == "default", "admin partitions, with the partition default", ""
+    "explicit-default-partition": RequiredFeature(
+        # the webhook of older charts does not check the partition
+        lambda context: context.is_chart_before("1.0.0") or get_partition(context) == "default",
+        "admin partitions to be enabled, with the partition name default",
+        "",
     ),
-    "global-config-token": Feature(
+    "global-config-token": RequiredFeature(
         _has_global_config_token,
         "connectInject.globalConfigACLToken when ACLs and admin partitions are enabled",
         "set its secretName and secretKey in the Helm values",
@@ -101,7 +104,8 @@ def resource_feature_disabled(resource: MeshObject, context: MeshContext) -> Ite
     for use in field_rules.apply_rules(resource, context).feature_uses:
         feature = FEATURES.get(use.feature)
         if feature is not None and resource.get(*use.path) != [] and not feature.is_enabled(context):
-            yield Problem(f"{_describe_field(use.path)} needs {feature.name}", use.path, use.hint or feature.hint)
+            message = f"the webhook will reject it: {_describe_field(use.path)} needs {feature.name}"
+            yield Problem(message, use.path, use.hint or feature.hint)
 
 
 @check("warning", is_consul_resource)
@@ -127,8 +131,8 @@ def _has_community_servers(context: MeshContext) -> bool:
     return not is_enterprise_image(str(context.values["server"]["image"] or global_values["image"]))
 
 
-class _Claim(NamedTuple):
-    """Something that only one resource of a kind may have."""
+class _UniqueKey(NamedTuple):
+    """A name, destination or target that must be unique among the resources of a kind."""
 
     identity: Hashable
     path: KeyPath
@@ -143,30 +147,37 @@ def resource_duplicate(resource: MeshObject, context: MeshContext) -> Iterator[P
 
     Names are unique across Kubernetes namespaces unless Consul namespaces mirror them.
     """
-    if (claim := _find_claim(resource, context)) is None:
+    if (key := _find_unique_key(resource, context)) is None:
         return
-    first = context.memoize(_index_claims, resource.kind)[claim.identity]
+    first = context.memoize(_index_unique_keys, resource.kind)[key.identity]
     # with the same name and namespace, the later manifest updates the earlier one
-    if (first.name, first.namespace or "default") != (resource.name, resource.namespace or "default"):
-        message = f"another {resource.kind} {claim.conflict}"
+    if (first.name, first.namespace) == (resource.name, resource.namespace):
+        return
+    message, related = f"another {resource.kind} {key.conflict}", ((first, key.path),)
+    if first.name == resource.name and None in (first.namespace, resource.namespace):
+        # one file is unlikely to define the same object twice
+        if first.document and resource.is_in_file(first.document.name):
+            message += ", unless both are applied to the same namespace"
+            yield Problem(message, key.path, key.hint, related=related, is_uncertain=True)
+    else:
         # without values, only the Kubernetes namespace tells whether mirroring could separate the two
         may_be_mirrored = index_chains(context).is_mirrored is None and first.namespace != resource.namespace
         is_uncertain = may_be_mirrored and resource.kind in (*_UNIQUELY_NAMED_KINDS, "ServiceIntentions")
-        yield Problem(message, claim.path, claim.hint, related=((first, claim.path),), is_uncertain=is_uncertain)
+        yield Problem(message, key.path, key.hint, related=related, is_uncertain=is_uncertain)
 
 
-def _index_claims(kind: str, context: MeshContext) -> Mapping[Hashable, MeshObject]:
-    """Return the first resource of a kind that makes each claim."""
-    resources = reversed(context.objects.list_kind(kind, CONSUL_GROUP))
-    return {claim.identity: resource for resource in resources if (claim := _find_claim(resource, context))}
+def _index_unique_keys(kind: str, context: MeshContext) -> Mapping[Hashable, MeshObject]:
+    """Return the first resource of a kind that has each unique key, preferring resources with a namespace."""
+    resources = sorted(context.objects.list_kind(kind, CONSUL_GROUP), key=lambda resource: resource.namespace is None)
+    return {key.identity: resource for resource in reversed(resources) if (key := _find_unique_key(resource, context))}
 
 
-def _find_claim(resource: MeshObject, context: MeshContext) -> _Claim | None:
+def _find_unique_key(resource: MeshObject, context: MeshContext) -> _UniqueKey | None:
     chains, spec = index_chains(context), validate_resource(resource, context).spec
     if resource.kind in _SINGLETON_KINDS:
-        return _Claim((), _NAME, "exists, and a cluster can have only one", "merge them into one resource")
+        return _UniqueKey((), _NAME, "exists, and a cluster can have only one", "merge them into one resource")
     if resource.kind in _UNIQUELY_NAMED_KINDS and not chains.is_mirrored:
-        return _Claim(resource.name, _NAME, "has this name in a different namespace", "merge them, or rename one")
+        return _UniqueKey(resource.name, _NAME, "has this name in a different namespace", "merge them, or rename one")
     if resource.kind == "ServiceIntentions" and (name := get_value(spec, ("destination", "name"))):
         namespace = spec["destination"].get("namespace")
         if chains.is_mirrored is False:
@@ -174,11 +185,11 @@ def _find_claim(resource: MeshObject, context: MeshContext) -> _Claim | None:
         elif chains.is_mirrored:
             namespace = namespace or chains.get_service(resource).namespace
         hint = "list all sources of a destination in one resource"
-        return _Claim((name, namespace), ("spec", "destination", "name"), f"has the destination {name}", hint)
+        return _UniqueKey((name, namespace), ("spec", "destination", "name"), f"has the destination {name}", hint)
     if resource.kind in ("PeeringAcceptor", "PeeringDialer") and (name := get_value(spec, ("peer", "secret", "name"))):
         path = ("spec", "peer", "secret", "name")
-        return _Claim((name, resource.namespace), path, f"uses the Secret {name}", "use one Secret for each peer")
+        return _UniqueKey((name, resource.namespace), path, f"uses the Secret {name}", "use one Secret for each peer")
     if resource.kind in ("GatewayPolicy", "CustomGatewayPolicy") and (target := spec.get("targetRef")):
         identity = (resource.namespace, *sorted(target.items()))
-        return _Claim(identity, ("spec", "targetRef"), "has the same target", "merge them into one resource")
+        return _UniqueKey(identity, ("spec", "targetRef"), "has the same target", "merge them into one resource")
     return None

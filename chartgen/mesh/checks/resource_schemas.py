@@ -6,9 +6,8 @@ from chartgen.findings import Fix, format_path
 from chartgen.kubernetes import fields, formats
 from chartgen.mesh.check import Problem, check, is_consul_resource
 from chartgen.mesh.context import MeshContext
-from chartgen.mesh.objects import CONSUL_GROUP, MeshObject
+from chartgen.mesh.objects import CONSUL_GROUP, GATEWAY_GROUP, MeshObject
 from chartgen.mesh.resources import definitions
-from chartgen.mesh.resources.definitions import GATEWAY_GROUP
 from chartgen.mesh.resources.validation import find_definition, get_api_version, validate_resource
 from chartgen.mesh.resources.wording import describe_invalid_value, join_words
 from chartgen.schema import consul_versions
@@ -18,7 +17,7 @@ from chartgen.schema.suggest import find_closest_name
 _ENABLING_VALUES = {"peering": "global.peering.enabled", "consul-api": "global.crds.consulapi.enabled"}
 
 
-def _may_have_chart_crd(resource: MeshObject) -> bool:
+def _can_have_chart_crd(resource: MeshObject) -> bool:
     return resource.group in (CONSUL_GROUP, GATEWAY_GROUP)
 
 
@@ -27,7 +26,7 @@ def _allow_for_newer_crd(problem: Problem, resource: MeshObject) -> Problem:
     return problem._replace(is_uncertain=True) if resource.group == GATEWAY_GROUP else problem
 
 
-@check("error", _may_have_chart_crd)
+@check("error", _can_have_chart_crd)
 def resource_kind_unknown(resource: MeshObject, context: MeshContext) -> Iterator[Problem]:
     """The chart has no CRD for this kind and API version, so the API server will reject the resource."""
     if definition := find_definition(resource, context):
@@ -72,14 +71,14 @@ def resource_crd_disabled(resource: MeshObject, context: MeshContext) -> Iterato
         yield Problem(message, ("kind",), f"set {key} to true in the Helm values", at_value=True)
 
 
-@check("error", _may_have_chart_crd)
+@check("error", _can_have_chart_crd)
 def resource_field_unknown(resource: MeshObject, context: MeshContext) -> Iterator[Problem]:
     """The CRD has no such field. kubectl will reject the resource; other clients apply it without the field."""
     for problem in validate_resource(resource, context).unknown_fields:
         yield _allow_for_newer_crd(problem, resource)
 
 
-@check("error", _may_have_chart_crd)
+@check("error", _can_have_chart_crd)
 def resource_field_invalid(resource: MeshObject, context: MeshContext) -> Iterator[Problem]:
     """A field is missing, has the wrong type or violates the CRD's schema, so the API server will reject the resource."""
     yield from validate_resource(resource, context).invalid_fields

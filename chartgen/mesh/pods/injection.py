@@ -10,8 +10,9 @@ from chartgen.kubernetes.selectors import list_unmatched_keys
 from chartgen.mesh.check import CheckFunction, Problem
 from chartgen.mesh.context import MeshContext
 from chartgen.mesh.objects import MeshObject
+from chartgen.mesh.placeholders import has_placeholder
 from chartgen.mesh.pods import strconv
-from chartgen.mesh.pods.pod import Pod, get_pod, has_variable
+from chartgen.mesh.pods.pod import Pod, get_pod
 from chartgen.schema import names
 from chartgen.values.access_tracking import InvalidValueError
 from chartgen.values.source import read_text
@@ -36,10 +37,14 @@ def is_injected(pod: Pod) -> bool:
     return pod.context.memoize(_decide_injection, pod)
 
 
-def _decide_injection(pod: Pod, context: MeshContext) -> bool:
+def _decide_injection(pod: Pod, _: MeshContext) -> bool:
+    return is_injection_requested(pod) and not is_excluded(pod)
+
+
+def is_injection_requested(pod: Pod) -> bool:
+    """Return whether the `connect-inject` annotation, or else `connectInject.default`, asks for a sidecar."""
     text = pod.get_annotation("connect-inject")
-    is_wanted = context.values["connectInject"]["default"] if text is None else strconv.parse_bool(text)
-    return bool(is_wanted) and not is_excluded(pod)
+    return bool(pod.context.values["connectInject"]["default"] if text is None else strconv.parse_bool(text))
 
 
 def is_excluded(pod: Pod) -> bool:
@@ -66,7 +71,7 @@ def find_exclusion(pod: Pod) -> Problem | None:
     if pod.workload.get_pod_map("metadata", "labels").get("app") == app:
         message = f"the injector treats pods with the label app: {app} as part of Consul"
         return Problem(message, (*pod.path, "metadata", "labels", "app"), "give the label another value")
-    return _find_namespace_exclusion(pod, namespace) if namespace and not has_variable(namespace) else None
+    return _find_namespace_exclusion(pod, namespace) if namespace and not has_placeholder(namespace) else None
 
 
 def _find_namespace_exclusion(pod: Pod, namespace: str) -> Problem | None:

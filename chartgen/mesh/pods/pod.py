@@ -1,6 +1,5 @@
 """A workload's pod, with the settings that follow from its annotations, its namespace and the values."""
 
-import re
 from collections.abc import Callable, Iterator, Mapping
 from functools import cached_property
 from typing import Any, NamedTuple
@@ -10,6 +9,7 @@ from chartgen.kubernetes.accessors import as_map
 from chartgen.mesh.check import Problem
 from chartgen.mesh.context import MeshContext
 from chartgen.mesh.objects import MeshObject
+from chartgen.mesh.placeholders import has_placeholder
 from chartgen.mesh.pods import strconv
 from chartgen.schema.annotations import PREFIX
 from chartgen.schema.consul_versions import is_consul_at_least
@@ -22,8 +22,6 @@ SIDECAR, INIT_CONTAINER, DATA_VOLUME = "consul-dataplane", "consul-connect-injec
 # the user IDs of the sidecar and the init container
 SIDECAR_USER, INIT_USER = 5995, 5996
 PROBES = ("livenessProbe", "readinessProbe", "startupProbe")
-# a variable that envsubst, Flux, kustomize or a template engine replaces before the manifest is applied
-_VARIABLE = re.compile(r"\$[{(]|\{\{|^\$(?!POD_NAME$)[A-Z_]+$")
 
 
 class ContainerPort(NamedTuple):
@@ -36,17 +34,12 @@ class ContainerPort(NamedTuple):
     protocol: str
 
 
-def has_variable(text: str) -> bool:
-    """Return whether a string contains a variable, such as `${PORT}`, so that its final value is unknown."""
-    return bool(_VARIABLE.search(text))
+def read_scalar(value: Any, path: KeyPath) -> str | None:
+    """Return a string, number or boolean as a string, or None for any other value.
 
-
-def read_text(value: Any, path: KeyPath) -> str | None:
-    """Return a scalar as the string that its author meant, or None for any other value.
-
-    Raise `InvalidValueError`, which skips the current check, if the string contains a variable.
+    Raise `InvalidValueError`, which skips the current check, if the string contains a placeholder.
     """
-    if isinstance(value, str) and has_variable(value):
+    if has_placeholder(value):
         raise InvalidValueError(path)
     return format_go_value(value) if isinstance(value, str | int | float) else None
 
@@ -68,7 +61,10 @@ class Pod:
         self.spec_path: KeyPath = (*self.path, "spec")
         self.spec = workload.get_pod_map("spec")
         self.annotations = workload.get_pod_map("metadata", "annotations")
-        self.namespace_object = context.objects.find("Namespace", workload.namespace or "default", None)
+        # None if the Namespace was not read, or the workload can be applied to any namespace
+        self.namespace_object = (
+            context.objects.find("Namespace", workload.namespace, None) if workload.namespace else None
+        )
 
     def get_annotation_path(self, name: str) -> KeyPath:
         return (*self.path, "metadata", "annotations", PREFIX + name)
@@ -76,7 +72,7 @@ class Pod:
     def get_annotation(self, name: str) -> str | None:
         """Return an annotation's value, or None if the pod lacks it."""
         value = self.annotations.get(PREFIX + name)
-        return None if value is None else read_text(value, self.get_annotation_path(name))
+        return None if value is None else read_scalar(value, self.get_annotation_path(name))
 
     def iter_containers(self, field: str = "containers") -> Iterator[tuple[KeyPath, Mapping[str, Any]]]:
         """Yield (path, container) for the regular containers, or for those in another field."""
@@ -92,9 +88,9 @@ class Pod:
         ports = []
         for path, item in self.workload.iter_items(*container_path, "ports"):
             port = as_map(item)
-            number = strconv.parse_decimal(read_text(port.get("containerPort"), path) or "")
+            number = strconv.parse_decimal(read_scalar(port.get("containerPort"), path) or "")
             if number is not None:
-                name = read_text(port.get("name"), path) or ""
+                name = read_scalar(port.get("name"), path) or ""
                 ports.append(ContainerPort(path, name, number, str(port.get("protocol") or "TCP")))
         return ports
 
@@ -143,7 +139,7 @@ class Pod:
 
     @property
     def account_name(self) -> str:
-        return read_text(self.workload.get(*self.account_path), self.account_path) or "default"
+        return read_scalar(self.workload.get(*self.account_path), self.account_path) or "default"
 
     def find_local_object(self, kind: str, name: str) -> MeshObject | None:
         """Return the core object with this name in the pod's namespace."""
@@ -203,10 +199,10 @@ class Pod:
         """Return the port from an annotation, or else from a value below `connectInject`."""
         return self.resolve_port(self.get_annotation(name) or format_go_value(self._get_value(*default_path)))
 
-    def qualify_problem(self, problem: Problem, *names: str) -> Problem:
+    def allow_for_namespace_labels(self, problem: Problem, *names: str) -> Problem:
         """Make a problem a warning if a Namespace that was not read could disable these settings with a label."""
         inherited = [PREFIX + name for name in names if self.get_annotation(name) is None]
-        if not inherited or (self.namespace_object and self.workload.namespace) or self.context.objects.is_complete:
+        if not inherited or self.namespace_object or self.context.objects.is_complete:
             return problem
         hint = f"{problem.hint}. This assumes that no label of its Namespace disables {' or '.join(inherited)}"
         return problem._replace(hint=hint, is_from_absence=True)
@@ -216,7 +212,7 @@ class Pod:
         text = self.get_annotation(name)
         if text is None and self.namespace_object:
             path = ("metadata", "labels", PREFIX + name)
-            text = read_text(self.namespace_object.get(*path), path)
+            text = read_scalar(self.namespace_object.get(*path), path)
         return bool(read_default() if text is None else strconv.parse_bool(text))
 
     def _resolve_flag(self, name: str, *default_path: str) -> bool:

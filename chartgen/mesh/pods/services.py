@@ -7,7 +7,7 @@ from chartgen.kubernetes.accessors import as_map
 from chartgen.mesh.context import MeshContext
 from chartgen.mesh.objects import MeshObject
 from chartgen.mesh.pods import strconv
-from chartgen.mesh.pods.pod import Pod, read_text
+from chartgen.mesh.pods.pod import Pod, read_scalar
 from chartgen.schema.annotations import PREFIX
 
 IGNORE_LABEL = f"{PREFIX}service-ignore"
@@ -33,7 +33,7 @@ def list_service_ports(service: MeshObject, pod: Pod) -> list[ServicePort]:
     ports = []
     for path, item in service.iter_items("spec", "ports"):
         port = as_map(item)
-        target = read_text(port.get("targetPort") or port.get("port"), path) or ""
+        target = read_scalar(port.get("targetPort") or port.get("port"), path) or ""
         protocol = str(port.get("protocol") or "TCP")
         ports.append(
             ServicePort(path, target, protocol, strconv.parse_decimal(target) or numbers.get((target, protocol)))
@@ -54,7 +54,11 @@ def list_registering_services(pod: Pod) -> list[MeshObject]:
     """Return the Services through which a pod is registered."""
     chosen = pod.get_annotation("kubernetes-service")
     selecting = list_selecting_services(pod)
-    return [service for service in selecting if chosen in (None, service.name) and not find_obstacle(service, pod)]
+    return [
+        service
+        for service in selecting
+        if chosen in (None, service.name) and not find_registration_obstacle(service, pod)
+    ]
 
 
 def list_consul_names(pod: Pod) -> list[str]:
@@ -73,12 +77,12 @@ class Obstacle(NamedTuple):
     hint: str
 
 
-def find_obstacle(service: MeshObject, pod: Pod) -> Obstacle | None:
+def find_registration_obstacle(service: MeshObject, pod: Pod) -> Obstacle | None:
     """Return why a Service does not register a pod, or None if it does. `kubernetes-service` is not considered."""
     if service.name not in (selecting.name for selecting in list_selecting_services(pod)):
         return Obstacle("does not select the pod", ("spec", "selector"), "make its selector match the pod's labels")
     label_path = ("metadata", "labels", IGNORE_LABEL)
-    if strconv.parse_bool(read_text(service.get(*label_path), label_path) or ""):
+    if strconv.parse_bool(read_scalar(service.get(*label_path), label_path) or ""):
         return Obstacle("has the label service-ignore", label_path, "remove the label, or add another Service")
     if service.get("spec", "type") == "ExternalName":
         return Obstacle("has the type ExternalName", ("spec", "type"), "use a Service of the type ClusterIP")

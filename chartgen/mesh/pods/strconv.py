@@ -1,6 +1,8 @@
-"""Parse booleans, integers and quantities as the injector's Go libraries do. Each returns None for invalid text."""
+"""Parse booleans, numbers and JSON as Consul's Go libraries do. Invalid text yields None, or `INVALID_JSON`."""
 
+import json
 import re
+from typing import Any
 
 from chartgen.kubernetes import formats
 
@@ -12,6 +14,7 @@ _INTEGER_LITERAL = re.compile(
     r"[+-]?(?:0x(?:_?[0-9a-f])+|0b(?:_?[01])+|0o(?:_?[0-7])+|(?P<octal>0(?:_?[0-7])*)|[1-9](?:_?[0-9])*)", re.IGNORECASE
 )
 _MAX_DIGITS = 100
+INVALID_JSON = object()
 
 
 def parse_bool(text: str) -> bool | None:
@@ -35,6 +38,15 @@ def parse_integer_literal(text: str) -> int | None:
     match = _INTEGER_LITERAL.fullmatch(text) if len(text) <= _MAX_DIGITS else None
     number = int(text, 8 if match["octal"] else 0) if match else None
     return number if number is not None and -(2**31) <= number < 2**31 else None
+
+
+def parse_json(text: str) -> Any:
+    """Parse JSON like `json.Unmarshal`; return `INVALID_JSON` for invalid text."""
+    try:
+        # Go has no NaN or Infinity, and int() rejects these words
+        return json.loads(text, parse_constant=int)
+    except (ValueError, RecursionError):
+        return INVALID_JSON
 
 
 def parse_quantity(text: str) -> float | None:

@@ -10,7 +10,7 @@ from typing import Any, Literal, NamedTuple
 from chartgen.findings import KeyPath
 from chartgen.mesh.context import MeshContext
 from chartgen.mesh.objects import CONSUL_GROUP, MeshObject
-from chartgen.mesh.placeholders import is_substituted_later
+from chartgen.mesh.placeholders import has_placeholder
 from chartgen.mesh.resources.validation import validate_resource
 
 CHAIN_KINDS = ("ServiceRouter", "ServiceSplitter", "ServiceResolver")
@@ -21,8 +21,8 @@ class Service(NamedTuple):
     """A Consul service in the local partition."""
 
     name: str
-    # the Consul namespace; "" if all resources share one
-    namespace: str = ""
+    # the Consul namespace; "" if all resources share one, and None if it is chosen when the manifest is applied
+    namespace: str | None = ""
 
 
 class Link(NamedTuple):
@@ -62,7 +62,7 @@ class Chains:
     def __init__(self, context: MeshContext) -> None:
         self._context = context
         # None if the values are unknown
-        self.is_mirrored = context.read_if_known(self._read_mirroring)
+        self.is_mirrored = context.read_if_known(lambda: context.mirrors_namespaces)
         self._resources: dict[tuple[str, Service], list[MeshObject]] = defaultdict(list)
         for kind in (*CHAIN_KINDS, "ServiceDefaults"):
             for resource in context.objects.list_kind(kind, CONSUL_GROUP):
@@ -70,15 +70,11 @@ class Chains:
         self._links: dict[MeshObject, list[Link]] = {}
         self._chain_protocols: dict[Service, Protocol | None] = {}
 
-    def _read_mirroring(self) -> bool:
-        facts, values = self._context.facts, self._context.values
-        return bool(facts.namespaces and values["connectInject"]["consulNamespaces"]["mirroringK8S"])
-
-    def _get_namespace(self, resource: MeshObject) -> str:
+    def _get_namespace(self, resource: MeshObject) -> str | None:
         """Return the Consul namespace of a resource. With unknown values, assume that namespaces are mirrored."""
         if self.is_mirrored is False:
             return ""
-        return f"{self._read_namespace_value('mirroringK8SPrefix') or ''}{resource.namespace or 'default'}"
+        return resource.namespace and f"{self._read_namespace_value('mirroringK8SPrefix') or ''}{resource.namespace}"
 
     def _read_namespace_value(self, key: str) -> Any:
         return self._context.read_if_known(lambda: self._context.values["connectInject"]["consulNamespaces"][key])
@@ -92,19 +88,23 @@ class Chains:
         namespace = fields.get("namespace")
         if any(fields.get(key) for key in ("peer", "samenessGroup", "partition")):
             return None
-        if not name or "*" in name or is_substituted_later(name) or is_substituted_later(namespace):
+        if not name or "*" in name or has_placeholder(name) or has_placeholder(namespace):
             return None
         if self.is_mirrored is False and namespace:
             return Service(name) if namespace == self._read_namespace_value("consulDestinationNamespace") else None
         return Service(name, namespace or self._get_namespace(resource))
 
     def list_resources(self, kind: str, service: Service) -> Sequence[MeshObject]:
-        """Return a service's resources of one kind. Several are duplicates, of which any may be in effect."""
-        return self._resources.get((kind, service), ())
+        """Return the resources of one kind that configure a service, or else those that may, given their namespace."""
+        if resources := self._resources.get((kind, service)):
+            return resources
+        if service.namespace is None:
+            return self._context.objects.list_named(kind, service.name, CONSUL_GROUP)
+        return self._resources.get((kind, Service(service.name, None)), ())
 
     def find_resource(self, kind: str, service: Service) -> MeshObject | None:
-        """Return a service's resource of one kind, if there is exactly one."""
-        resources = self.list_resources(kind, service)
+        """Return a service's resource of one kind, if exactly one is known to configure the service."""
+        resources = self._resources.get((kind, service), ())
         return resources[0] if len(resources) == 1 else None
 
     def get_spec(self, resource: MeshObject) -> Mapping[str, Any]:
@@ -138,6 +138,8 @@ class Chains:
         """Return the protocol that a service's ServiceDefaults, or else the ProxyDefaults, sets; None if unknown."""
         service_defaults = self.list_resources("ServiceDefaults", service)
         is_declared = bool(service_defaults)
+        if is_declared and self.find_resource("ServiceDefaults", service) is None:
+            return None
         resources = service_defaults or self._context.objects.list_kind("ProxyDefaults", CONSUL_GROUP)
         if not resources:
             return Protocol("tcp", service, (), is_declared)

@@ -12,7 +12,6 @@ from chartgen.render.crds import CrdFile
 from chartgen.schema import consul_versions
 
 Schema: TypeAlias = Mapping[str, Any]
-GATEWAY_GROUP = "gateway.networking.k8s.io"
 
 
 class Definition(NamedTuple):
@@ -49,7 +48,9 @@ def is_enabled(definition: Definition, context: MeshContext) -> bool:
 
 
 def _evaluate_condition(name: str, context: MeshContext) -> bool:
-    component = next(each for each in components.load_components() if each.name == crds.SOURCE_DIRECTORY.name)
+    component = next(
+        component for component in components.load_components() if component.name == crds.SOURCE_DIRECTORY.name
+    )
     expression = f"({component.when}) and ({component.conditions[name]})"
     evaluate = environment.get_shared_environment().compile_expression(expression)
     return bool(evaluate({"values": context.values, "global": context.values["global"], "facts": context.facts}))

@@ -187,7 +187,9 @@ def _check_unique(field: Field, keys: Sequence[str], rule: Rule) -> Iterator[Pro
     items = [item.upper() for item in field.value] if rule.get("ignore-case") else field.value
     identities = [tuple(item.get(key) or None for key in keys) or item for item in items]
     named_keys = [key for key in keys if any(item.get(key) for item in items)]
-    yield from find_duplicates({(*field.path, index): each for index, each in enumerate(identities)}, named_keys)
+    yield from find_duplicates(
+        {(*field.path, index): identity for index, identity in enumerate(identities)}, named_keys
+    )
 
 
 def _check_enum(field: Field, choices: Sequence[str], rule: Rule) -> Iterator[Problem]:

@@ -1,10 +1,10 @@
 """The formats of strings in custom resources, as Kubernetes and Consul parse them."""
 
-import json
 import re
 from collections.abc import Callable, Mapping
 from typing import NamedTuple
 
+from chartgen.mesh.pods.strconv import INVALID_JSON, parse_json
 from chartgen.mesh.resources.filters import is_valid_filter
 
 _SECONDS_PER_UNIT = {"ns": 1e-9, "us": 1e-6, "µs": 1e-6, "μs": 1e-6, "ms": 1e-3, "s": 1, "m": 60, "h": 3600}
@@ -47,15 +47,6 @@ def _is_domain_name(text: str) -> bool:
     return text == "." or (len(text) <= _MAX_NAME_BYTES and all(0 < len(label) <= _MAX_LABEL_BYTES for label in labels))
 
 
-def _is_json(text: str) -> bool:
-    try:
-        # Go has no NaN or Infinity, and int() rejects these words
-        json.loads(text, parse_constant=int, parse_int=str)
-    except (ValueError, RecursionError):
-        return False
-    return True
-
-
 def _is_base64(text: str) -> bool:
     return _BASE64.fullmatch(text.replace("\n", "").replace("\r", "")) is not None
 
@@ -70,13 +61,14 @@ RULE_FORMATS: Mapping[str, Format] = {
         lambda text: parse_duration(text) is not None, "a duration such as 500ms, 30s or 1h30m; the largest unit is h"
     ),
     "filter": Format(
-        is_valid_filter, 'a filter such as Service.Meta.version == "1.2" and "canary" not in Service.Tags'
+        is_valid_filter,
+        'a filter such as Service.Meta.version == "1.2" and "canary" not in Service.Tags; write and, or and not instead of &&, || and !',
     ),
     "ingress-host": Format(
         lambda text: text == "*" or (_is_domain_name(text) and "*" not in text.removeprefix("*.")),
         "a host name such as shop.example.com or *.example.com",
     ),
-    "json": Format(_is_json, "valid JSON"),
+    "json": Format(lambda text: parse_json(text) is not INVALID_JSON, "valid JSON"),
     "no-asterisk": Format(lambda text: "*" not in text, "a name without *"),
     "not-empty": Format(bool, "a non-empty string"),
     "not-negative": Format(lambda text: (parse_duration(text) or 0) >= 0, "a duration that is not negative"),

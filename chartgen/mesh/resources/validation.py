@@ -12,7 +12,7 @@ from chartgen.findings import Fix, KeyPath, format_path
 from chartgen.mesh.check import Problem
 from chartgen.mesh.context import MeshContext
 from chartgen.mesh.objects import CONSUL_GROUP, MeshObject
-from chartgen.mesh.placeholders import is_substituted_later
+from chartgen.mesh.placeholders import has_placeholder
 from chartgen.mesh.resources import definitions
 from chartgen.mesh.resources.definitions import Definition, Schema
 from chartgen.mesh.resources.formats import SCHEMA_FORMATS
@@ -80,7 +80,7 @@ def _validate_resource(resource: MeshObject, context: MeshContext) -> ValidatedR
     validator = _Validator()
     data = {key: value for key, value in resource.data.items() if key not in _UNCHECKED_KEYS}
     spec = validator.clean_map(data, schema, ()).get("spec", {})
-    paths = [*(problem.path for problem in (*validator.unknown, *validator.invalid)), *validator.variables]
+    paths = [*(problem.path for problem in (*validator.unknown, *validator.invalid)), *validator.placeholder_paths]
     # a key beside `spec` may belong in it
     paths = [path if len(path) > 1 else ("spec",) for path in paths]
     unreliable = frozenset(path[:length] for path in paths for length in range(1, len(path) + 1))
@@ -94,12 +94,12 @@ class _Validator:
         self.unknown: list[Problem] = []
         self.invalid: list[Problem] = []
         # the paths of strings that a deployment tool replaces
-        self.variables: list[KeyPath] = []
+        self.placeholder_paths: list[KeyPath] = []
 
     def clean(self, value: Any, schema: Schema, path: KeyPath) -> Any:
         """Return the valid part of a value, or None if it has the wrong type."""
-        if is_substituted_later(value):
-            self.variables.append(path)
+        if has_placeholder(value):
+            self.placeholder_paths.append(path)
             return value if schema.get("type") == "string" else None
         if "type" not in schema and "x-kubernetes-int-or-string" not in schema:
             return value

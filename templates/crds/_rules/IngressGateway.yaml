@@ -8,7 +8,11 @@ webhook:
   - {at: "listeners[].tls", use: TLSVersions}
   - {at: "listeners[]", if: {protocol: [tcp]}, then: services, max-items: 1}
   - {at: "listeners[]", if: {protocol: [tcp]}, then: "services[]", forbidden: [hosts]}
-  - {at: "listeners[]", if: {protocol: [tcp, http2, grpc]}, then: "services[].name", format: not-wildcard}
+  - at: "listeners[]"
+    if: {protocol: [tcp, http2, grpc]}
+    then: "services[].name"
+    format: not-wildcard
+    hint: "list the services by name; * needs a listener with protocol: http"
 
   - {at: "listeners[].services[]", use: Tenancy}
   - {at: "listeners[].services[]", if: {name: ["*"]}, forbidden: [hosts]}

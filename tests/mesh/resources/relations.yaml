@@ -40,7 +40,10 @@
   resources: ServiceDefaults «my_api¦my-api» {}
 - finding: error resource-rejected
   says: spec.protocol
-  resources: 'ServiceDefaults api {protocol: "«$PROTOCOL¦${PROTOCOL}»"}'
+  resources: 'ServiceDefaults api {protocol: "«PROTOCOL¦${PROTOCOL}»"}'
+- finding: error resource-rejected
+  says: spec.protocol
+  resources: 'ServiceDefaults api {protocol: "«PROTOCOL¦$PROTOCOL»"}'
 
 # ---------------------------------------------------------------- names
 - finding: error resource-rejected
@@ -204,7 +207,7 @@
   values: enterprise
   resources: |
     ExportedServices default {services: [{name: "*", consumers: [{«peer¦partition»: west}]}]}
-    ServiceResolver api {redirect: {service: api, partition: shop}}
+    ServiceResolver default/api {redirect: {service: api, partition: shop}}
 - finding: warning exported-service-rerouted
   says: exported first
   resources: |
