@@ -43,15 +43,24 @@ def main(arguments: Sequence[str] | None = None) -> NoReturn:
     gc.set_threshold(200_000)
     _configure_streams()
     signals.install_signal_handlers()
+    sys.exit(_run_command_line(sys.argv[1:] if arguments is None else list(arguments)))
+
+
+def run_program() -> None:
+    """Run `main` as the `chartgen` program, which owns its process and so need not free its objects at exit."""
     codes: list[int] = []
     # registered first, so that it runs after the exit handlers of all libraries
     atexit.register(_exit_without_freeing_objects, codes)
-    codes.append(_run_command_line(sys.argv[1:] if arguments is None else list(arguments)))
-    sys.exit(codes[0])
+    try:
+        main()
+    except SystemExit as finished:
+        if isinstance(finished.code, int):
+            codes.append(finished.code)
+        raise
 
 
 def _exit_without_freeing_objects(codes: Sequence[int]) -> None:
-    """End the process before Python frees every object. `codes` has the exit code, if the command has finished."""
+    """End the process at once if `codes` has its exit code."""
     if codes:
         with contextlib.suppress(OSError):
             sys.stdout.flush()
@@ -128,4 +137,4 @@ def _redirect_to_null(stream: Any) -> None:
 
 
 if __name__ == "__main__":
-    main()
+    run_program()

@@ -138,7 +138,12 @@ class Chart(ChartFields):
     @cached_property
     @_run_with_chart_schema
     def overview(self) -> "Overview | None":
-        """The diagram and requirements for README.md; None if only Helm can evaluate a template in the values."""
+        """The diagram and requirements for README.md.
+
+        None if an object is malformed, or only Helm can evaluate a template in the values.
+        """
+        if self.has_malformed_object:
+            return None
         # imported lazily, because `check` writes no README.md
         from chartgen.chart.overview import derive_overview
 

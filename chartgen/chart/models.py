@@ -51,6 +51,8 @@ class ChartFields(NamedTuple):
     inputs: tuple[str, ...] = ()
     # what the chart was compiled for, and the origin of each field; only the Consul version affects its files
     target: Target = resolve_target()
+    # whether lenient mode let a field of the wrong type into an object; nothing can be derived from such objects
+    has_malformed_object: bool = False
 
 
 # The location of a chart's directory, next to its archive: NAME/VERSION, NAME (always the latest build) or none. Older

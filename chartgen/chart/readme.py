@@ -59,7 +59,7 @@ def format_readme(
 
 def _format_requirements(overview: Overview | None, *, has_install_values: bool) -> str:
     if overview is None:
-        return "The requirements are unknown, because only Helm can evaluate a template in the values.\n"
+        return "The requirements are unknown: an object is invalid, or the values have a template that needs Helm.\n"
     return (
         "For the release `consul` in the namespace `consul`"
         f"{', with the default install-time values' if has_install_values else ''}:\n\n"

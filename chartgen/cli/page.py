@@ -11,6 +11,7 @@ from chartgen.cli.options import IGNORE, CompileFlags, compile_options, output_o
 from chartgen.cli.output import Output
 from chartgen.diagram import svg
 from chartgen.diff import html_report, upgrade
+from chartgen.kubernetes.fields import select_well_formed
 from chartgen.network import topology
 from chartgen.target import TargetCandidate
 
@@ -53,8 +54,8 @@ def page(
         None if old is None else diff.load_state(old, chart_input.inputs._replace(files=(), flags=()), options, target)
     )
     if output.format == "svg":
-        old_installation = topology.derive_topology(old_state.objects) if old_state is not None else None
-        output.write(svg.render_svg(topology.derive_topology(new.objects), old_installation, name))
+        old_topology = None if old_state is None else topology.derive_topology(select_well_formed(old_state.objects))
+        output.write(svg.render_svg(topology.derive_topology(select_well_formed(new.objects)), old_topology, name))
         return 0
     difference = (
         None

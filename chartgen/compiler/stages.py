@@ -9,6 +9,7 @@ from chartgen.compiler import transform_stages
 from chartgen.compiler.checks import CheckResult
 from chartgen.compiler.options import Options
 from chartgen.findings import Finding, KeyPath, has_errors
+from chartgen.manifests import api_validation
 from chartgen.render import RenderResult
 from chartgen.schema import consul_versions
 from chartgen.transforms import TransformResult
@@ -89,6 +90,8 @@ def package_chart(draft: Draft, options: Options) -> CheckResult:
         about=options.about,
         consul=consul_versions.get_current_version().name,
         late=draft.install_values,
+        has_malformed_object=not options.strict
+        and api_validation.has_malformed_object(draft.rendered.documents, options.parsed_kube_version),
     )
     checked = draft.checked.with_findings(draft.findings)
     if not options.only and not has_errors(checked.findings):

@@ -18,6 +18,7 @@ from chartgen.diff.html_upgrade import Procedure, Verdict
 from chartgen.diff.state import ReleaseState
 from chartgen.findings import Finding, flatten_findings, format_path
 from chartgen.impact.steps import Step
+from chartgen.kubernetes.fields import select_well_formed
 from chartgen.network.model import Connection, Topology, format_ports
 from chartgen.network.topology import derive_topology
 from chartgen.render import scalar
@@ -37,8 +38,10 @@ def render_html_report(
     new: ReleaseState, difference: UpgradeDiff | None = None, old: ReleaseState | None = None
 ) -> str:
     """Render the HTML report for the `new` state. With `difference` and `old`, the report is about the upgrade."""
-    topology, old_topology = derive_topology(new.objects), derive_topology(old.objects) if old is not None else None
-    requirements = derive_requirements(new.objects, new.values or {}, new.target.release, new.target.namespace)
+    objects = select_well_formed(new.objects)
+    topology = derive_topology(objects)
+    old_topology = None if old is None else derive_topology(select_well_formed(old.objects))
+    requirements = derive_requirements(objects, new.values or {}, new.target.release, new.target.namespace)
     findings = [*flatten_findings(new.findings)]
     datacenter = tree.get_value(new.values or {}, ("global", "datacenter"))
     report = _load_report_template().render(

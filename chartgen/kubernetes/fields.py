@@ -5,7 +5,7 @@ fields, and `cross_field` its cross-field validation.
 """
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import cache
 from typing import Any
 
@@ -55,6 +55,11 @@ def validate_object(data: Mapping[str, Any], version: Version | None = None) -> 
     if is_built_in_api_version(api_version) and type_name in bundle.load_table("kubernetes_fields"):
         return _check_typed_value(data, type_name, (), version or OLDEST_MAINTAINED)
     return _check_typed_value(data.get("metadata"), "meta.v1.ObjectMeta", ("metadata",), version or OLDEST_MAINTAINED)
+
+
+def select_well_formed(objects: Iterable[Mapping[str, Any]]) -> list[Mapping[str, Any]]:
+    """Return the objects that have their required fields and no field of the wrong type."""
+    return [data for data in objects if not any(finding.is_malformed for finding in validate_object(data))]
 
 
 def _check_typed_value(node: Any, type_name: str, path: KeyPath, version: Version) -> Iterator[ObjectFinding]:

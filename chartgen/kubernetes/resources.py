@@ -19,9 +19,13 @@ UNIT = 1000
 _BYTE_SUFFIXES = {"Gi": 2**30, "Mi": 2**20}
 
 
-@lru_cache(maxsize=1024)
-def parse_amount(quantity: str | float) -> int:
+def parse_amount(quantity: Any) -> int:
     """Convert a quantity to an amount. An invalid quantity is zero."""
+    return _parse_scalar_amount(quantity) if isinstance(quantity, (str, int, float)) else 0
+
+
+@lru_cache(maxsize=1024)
+def _parse_scalar_amount(quantity: str | float) -> int:
     return round((parse_quantity(quantity) or 0) * UNIT)
 
 

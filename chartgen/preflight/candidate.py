@@ -16,8 +16,10 @@ from chartgen.diff.difference import UpgradeDiff
 from chartgen.diff.state import ReleaseState
 from chartgen.findings import Finding, KeyPath, Rejected, format_path
 from chartgen.kubernetes.accessors import get_map
+from chartgen.manifests import api_validation
 from chartgen.preflight.installation import HelmRelease
 from chartgen.schema import consul_versions
+from chartgen.secrets.findings import redact_findings
 from chartgen.target import Target, TargetCandidate, TargetOrigin, resolve_target
 from chartgen.target.inputs import inspect_manifests
 from chartgen.values import find_key_spans, merge_sources, source, tree
@@ -54,6 +56,13 @@ class Candidate(NamedTuple):
         checked = pipeline.run_pipeline(loaded, options)
         if checked.chart is None:
             raise Rejected(checked.findings)
+        if not options.strict:
+            # lenient mode only warns about these, but the install will fail
+            findings = api_validation.check_api_constraints(
+                checked.chart.documents, checked.expanded, options.parsed_kube_version
+            )
+            if rejections := [finding for finding in findings if finding.code == "refused-by-kubernetes"]:
+                raise Rejected(redact_findings(rejections, data=[checked.chart.values]))
         return checked.chart, checked
 
     def assess_upgrade(self, existing: HelmRelease, target: Target) -> tuple[UpgradeDiff, tuple[KeyPath, ...]]:

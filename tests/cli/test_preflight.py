@@ -80,6 +80,14 @@ def test_clean_preflight_names_the_cluster_first_and_the_commands_last(project: 
     assert len(calls) < 20 and all(call.endswith("--context eu") for call in calls)
 
 
+@pytest.mark.parametrize("arguments", [("-f", "values.yaml", "--lenient"), (CHART,)])
+def test_object_that_only_lenient_mode_accepts_is_an_error(project: Project, arguments: tuple[str, ...]) -> None:
+    project.write("values.yaml", f"{VALUES}pods: {{defaults: {{env: [1]}}}}\n")
+    assert project.run("build", "-f", "values.yaml", "--lenient").returncode == 0
+    result = project.run("preflight", *arguments)
+    assert (result.returncode, "error[refused-by-kubernetes]" in result.stdout + result.stderr) == (1, True)
+
+
 def test_error_is_located_and_withholds_the_helm_command(project: Project) -> None:
     project.write("values.yaml", BROKEN)
     result = project.run("preflight", "-f", "values.yaml", "--context", "eu")

@@ -64,6 +64,7 @@ def test_malformed_patched_object_is_reported_at_the_patch(kind, operation):
         {"pods": {"defaults": {"env": [1]}}},
         {"pods": {"defaults": {"volumes": {"a": [1]}}}},
         {"pods": {"server": {"labels": 7}}},
+        {"server": {"resources": {"limits": {"memory": {"a": [1]}}}}},
         {"pods": {"server": {"labels": "x"}}},
         {"server": {"extraContainers": {"a": [1]}}},
         {"server": {"ports": {"serflan": {"port": [{"a": 1}]}}}},
