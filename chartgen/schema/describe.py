@@ -14,7 +14,7 @@ _PYTHON_TYPE_PHRASES = {
     str: "a string",
     list: "a list",
 }
-_SCHEMA_TYPE_PHRASES = {
+SCHEMA_TYPE_PHRASES = {
     "object": "a map",
     "array": "a list",
     "string": "a string",
@@ -55,7 +55,7 @@ def format_with_type(value: Any) -> str:
 
 def describe_types(names: str | Sequence[str]) -> str:
     """Describe the value of a `type` keyword in words."""
-    return " or ".join(_SCHEMA_TYPE_PHRASES.get(name, name) for name in ([names] if isinstance(names, str) else names))
+    return " or ".join(SCHEMA_TYPE_PHRASES.get(name, name) for name in ([names] if isinstance(names, str) else names))
 
 
 def describe_expected(node: Mapping[str, Any]) -> str:

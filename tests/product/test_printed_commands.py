@@ -17,7 +17,7 @@ from tests.journeys.no_cluster import Cluster, of_sets
 from tests.journeys.pages import COMMITTED, Reader, can_run, without_cluster
 from tests.support.command_cases import run_case
 from tests.support.diff_cases import read_objects
-from tests.support.paths import TESTS
+from tests.support.paths import ROOT, TESTS
 
 pytestmark = pytest.mark.slow
 
@@ -128,6 +128,9 @@ helmCharts:
 USED = f"""
 for name in values base staging production old new main values-2019; do echo 'server: {{replicas: 3}}' > $name.yaml; done
 echo '{{defaults: {{values: [values.yaml], folder: none}}, charts: [{{name: consul-production}}, {{name: consul-eu-1}}]}}' > chartgen.yaml
+mkdir apps
+cp '{ROOT}'/examples/workloads/redis.yaml apps
+echo 'resources: [redis.yaml]' > apps/kustomization.yaml
 {COMMITTED}
 chartgen build -q -f values.yaml
 chartgen build -q -f values.yaml --version 1.3.0 --folder none
@@ -155,6 +158,8 @@ def test_examples_in_help_run(name: str, used: Reader, tmp_path: Path) -> None:
     assert examples
     # tests/discovery/terraform reads plans that the real OpenTofu writes
     examples = [example for example in examples if not example.startswith("terraform ")]
+    if not shutil.which("kustomize"):
+        examples = [example for example in examples if not example.startswith("kustomize ")]
     for number, example in enumerate(examples):
         folder = tmp_path / str(number)
         if name == "init":

@@ -17,17 +17,10 @@ from chartgen.mesh.resources import definitions
 from chartgen.mesh.resources.definitions import Definition, Schema
 from chartgen.mesh.resources.formats import SCHEMA_FORMATS
 from chartgen.mesh.resources.wording import describe_invalid_choice, describe_invalid_value, format_value
+from chartgen.schema.describe import SCHEMA_TYPE_PHRASES
 from chartgen.schema.fast_validator import has_type, matches_pattern
 from chartgen.schema.suggest import find_closest_name
 
-_TYPE_NAMES = {
-    "object": "a map",
-    "array": "a list",
-    "string": "a string",
-    "integer": "an integer",
-    "number": "a number",
-    "boolean": "true or false",
-}
 _EMPTY_VALUES: Mapping[str, Any] = {"object": {}, "array": [], "string": "", "integer": 0, "number": 0}
 _QUOTED_SCALARS = {"integer": "-?[0-9]+", "number": r"-?[0-9]+(\.[0-9]+)?", "boolean": "true|false"}
 _INTEGER_LIMITS = {"int32": 2**31, "int64": 2**63}
@@ -181,7 +174,7 @@ def _iter_unmet_requirements(value: Any, schema: Schema) -> Iterator[str]:
 
 
 def _describe_wrong_type(path: KeyPath, value: Any, types: list[str]) -> Problem:
-    expected = " or ".join(_TYPE_NAMES[name] for name in types)
+    expected = " or ".join(SCHEMA_TYPE_PHRASES[name] for name in types)
     hint = f"use {expected}"
     if "string" in types and isinstance(value, (int, float)):
         is_duration = str(path[-1]).lower().endswith(("timeout", "interval", "duration", "time", "ttl"))
