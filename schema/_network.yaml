@@ -8,28 +8,32 @@
 #   uses_api   why the pods call the Kubernetes API, if they do
 #   ports      by container port name or glob, in the order of the NetworkPolicy:
 #     purpose     what the port is for
-#     encryption  TLS, mTLS, none or unknown; `agent` follows the agent's TLS, and `gossip` follows its gossip key
+#     encryption  TLS, mTLS, none or unknown; `agent` follows the agent's TLS, `rpc` also its client certificate check,
+#                 and `gossip` its gossip key
 #     from        who may connect: `any` (the default), `members` of the Consul cluster, or `pods` in any namespace
 #     number      only for a port that the program opens even if its container does not declare it
+#     on_demand   whether an undeclared port is open only while metrics are enabled
+#     clients     who uses the port, if the objects configure no client for it
 #     blocked     what happens if a NetworkPolicy blocks the port; only for ports that Consul requires
+#   other_ports  by container port name: ports that the NetworkPolicies keep closed, with the same fields
 
 workloads:
   server:
     title: Consul servers
     container: consul
-    uses_api: Node locality and ACL logins
+    uses_api: Node locality
     ports:
       http: {purpose: HTTP API, encryption: none, blocked: &api other components will not reach the servers}
       https: {purpose: HTTP API, encryption: TLS, blocked: *api}
       grpc: {purpose: gRPC, encryption: agent, blocked: proxies will get no configuration}
-      dns-*: &dns {purpose: DNS, encryption: none}
+      dns-*: &dns {purpose: DNS, encryption: none, clients: Cluster DNS or pods that you point at it}
       server:
         purpose: RPC
-        encryption: agent
+        encryption: rpc
         from: members
         blocked: &members servers and client agents will not reach each other
       serflan-*: {purpose: LAN gossip, encryption: gossip, from: members, blocked: *members}
-      serfwan-*: {purpose: WAN gossip, encryption: gossip, from: members}
+      serfwan-*: {purpose: WAN gossip, encryption: gossip, from: members, clients: Servers that join the WAN pool}
   client:
     title: Client agents
     container: consul
@@ -48,17 +52,19 @@ workloads:
         purpose: Admission webhooks
         encryption: TLS
         blocked: Kubernetes will not be able to create injected pods
-      prometheus: {purpose: Metrics, encryption: none, from: pods, number: 9444}
+      prometheus: {purpose: Metrics, encryption: none, from: pods, number: 9444, clients: &scraper Your metrics scraper}
   mesh-gateway:
     title: Mesh gateway
     ports:
       gateway: &gateway {purpose: Service traffic, encryption: mTLS, blocked: no traffic will reach the gateway}
-      prometheus: &envoy-metrics {purpose: Metrics, encryption: none, from: pods, number: 20200}
+      prometheus: &envoy-metrics {purpose: Metrics, encryption: none, from: pods, number: 20200, on_demand: true, clients: *scraper}
   ingress-gateway:
     title: Ingress gateway
     ports:
       gateway-[0-9]*: {purpose: Gateway listeners, encryption: unknown}
       prometheus: *envoy-metrics
+    other_ports:
+      gateway-health: {purpose: Health probes, encryption: none, clients: The kubelet}
   terminating-gateway:
     title: Terminating gateway
     ports:
@@ -72,14 +78,16 @@ workloads:
     title: Catalog sync
     uses_api: Watches and writes Services
     ports:
-      prometheus: {purpose: Metrics, encryption: none, from: pods}
+      prometheus: {purpose: Metrics, encryption: none, from: pods, clients: *scraper}
   consul-telemetry-collector:
     title: Telemetry collector
     ports:
-      # the container port `metricsserver` is bound to the loopback address, behind the sidecar
       proxy: {purpose: Proxy metrics, encryption: mTLS, number: 20000}
-      metrics: {purpose: Metrics, encryption: none, from: pods}
+      metrics: {purpose: Metrics, encryption: none, from: pods, clients: *scraper}
       prometheus: *envoy-metrics
+    other_ports:
+      # bound to the loopback address
+      metricsserver: {purpose: Proxy metrics, encryption: none, clients: "The collector's sidecar, for proxies that dial 20000"}
   webhook-cert-manager:
     title: Webhook certificates
     uses_api: Rotates the webhook certificate

@@ -1,5 +1,6 @@
 """Decide what a diagram shows: a box for each component, and arrows for the connections, with their changes."""
 
+import textwrap
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import takewhile
@@ -50,7 +51,7 @@ class Arrow(NamedTuple):
         """The lines of the label, with two ports per line."""
         ports = [", ".join(self.ports[start : start + 2]) for start in range(0, len(self.ports), 2)]
         unknown = "listeners" if self.is_entry else "their ports"
-        return [line for line in (self.caption, *(ports or [unknown]), self.history) if line]
+        return [line for line in (self.caption, *(ports or [unknown]), *textwrap.wrap(self.history, 16)) if line]
 
     @property
     def is_entry(self) -> bool:
@@ -75,22 +76,22 @@ class Scene(NamedTuple):
 
 def build_scene(new: Topology, old: Topology | None = None) -> Scene:
     """Return the scene for a topology, marking the changes from `old` if it is given."""
-    components, arrows = _simplify(new)
-    old_components, old_arrows = (components, arrows) if old is None else _simplify(old)
+    components, arrows = _select_drawn_parts(new)
+    old_components, old_arrows = (components, arrows) if old is None else _select_drawn_parts(old)
     boxes = {
         key: _compare_components(components.get(key), old_components.get(key)) for key in components | old_components
     }
     return Scene(boxes, [*_compare_arrows(arrows, old_arrows)])
 
 
-def _simplify(topology: Topology) -> tuple[dict[str, Component], list[Arrow]]:
+def _select_drawn_parts(topology: Topology) -> tuple[dict[str, Component], list[Arrow]]:
     """Return the components and arrows to draw. Connections that would clutter the diagram become details."""
     components, drawn = dict(topology.components), []
     for connection in topology.connections:
         source, target = components[connection.source], components[connection.target]
         ports = ", ".join(_list_dialed_ports(connection.ports))
         if source == target:
-            owner, text = source, f"{'gossip' if 'gossip' in connection.purpose else 'pod to pod'}: {ports}"
+            owner, text = source, f"{'gossip' if connection.is_gossip else 'pod to pod'}: {ports}"
         elif not connection.is_common or SERVERS in connection[:2]:
             drawn.append(connection)
             continue
@@ -104,8 +105,18 @@ def _simplify(topology: Topology) -> tuple[dict[str, Component], list[Arrow]]:
         connected = {key for other in drawn for key in other[:2]} if connection.is_common else set(components)
         if not connected.issuperset(connection[:2]):
             drawn.append(connection)
-    arrows = [_build_arrow(connection) for connection in _bundle_data_plane(topology, drawn)]
+    arrows = [_build_arrow(connection) for connection in _bundle_data_plane(topology, _merge_tls_variants(drawn))]
     return components, _merge_opposite_arrows(arrows)
+
+
+def _merge_tls_variants(connections: Sequence[Connection]) -> list[Connection]:
+    """Merge connections that differ only in TLS and mTLS, because their arrows look the same."""
+    merged: dict[tuple[object, ...], Connection] = {}
+    for connection in connections:
+        empty = connection._replace(uses=(), encryption=connection.encryption.replace("mTLS", "TLS"))
+        key = empty, connection.is_gossip, bool(connection.ports)
+        merged[key] = empty._replace(uses=merged.get(key, empty).uses + connection.uses)
+    return [*merged.values()]
 
 
 def _list_dialed_ports(ports: Sequence[Port]) -> tuple[str, ...]:
@@ -113,7 +124,7 @@ def _list_dialed_ports(ports: Sequence[Port]) -> tuple[str, ...]:
 
 
 def _build_arrow(connection: Connection) -> Arrow:
-    caption = connection.via or ("gossip" if "gossip" in connection.purpose else "")
+    caption = connection.via or ("gossip" if connection.is_gossip else "")
     style = _LINE_STYLES.get(connection.encryption, "encrypted")
     return Arrow(connection.source, connection.target, _list_dialed_ports(connection.ports), style, caption)
 
@@ -129,12 +140,14 @@ def _bundle_data_plane(topology: Topology, connections: Sequence[Connection]) ->
             yield connection
     for group in groups.values():
         is_shared = len(members) > 1 and {connection.source for connection in group} == members
-        shared = tuple(port for port in group[0].ports if is_shared and all(port in other.ports for other in group))
+        shared = {port for port in group[0].ports if is_shared and all(port in other.ports for other in group)}
         if shared:
-            yield group[0]._replace(source=DATA_PLANE_FRAME, ports=shared)
+            yield group[0]._replace(
+                source=DATA_PLANE_FRAME, uses=tuple(use for use in group[0].uses if use[0] in shared)
+            )
         for connection in group:
-            if remaining := tuple(port for port in connection.ports if port not in shared):
-                yield connection._replace(ports=remaining)
+            if remaining := tuple(use for use in connection.uses if use[0] not in shared):
+                yield connection._replace(uses=remaining)
 
 
 def _merge_opposite_arrows(arrows: Sequence[Arrow]) -> list[Arrow]:
@@ -162,6 +175,8 @@ def _compare_components(new: Component | None, old: Component | None) -> Box:
             details.append(Detail(f"+ {after}", "added") if after else Detail(f"− {before}", "removed"))
         else:
             details.append(Detail(after) if before == after else Detail(format_change(before, after), "changed"))
+    if new.will_restart:
+        details.append(Detail("pods restart", "changed"))
     return Box(new, tuple(details), "changed" if any(detail.status for detail in details) else "")
 
 
@@ -193,7 +208,15 @@ def _compare_arrows(new: Sequence[Arrow], old: Sequence[Arrow]) -> Iterator[Arro
             yield arrow._replace(status="added", history="added")
             continue
         unmatched.remove(previous)
-        dropped = [port for port in previous.ports if port not in arrow.ports] or previous.ports
-        history = ", ".join(dropped[:2]) + "…" * (len(dropped) > 2) if previous.ports != arrow.ports else previous.style
-        yield arrow._replace(status="changed", history=f"was {history or 'unknown'}")
+        yield arrow._replace(status="changed", history=_describe_previous_arrow(previous, arrow))
     yield from (arrow._replace(status="removed", history="removed") for arrow in unmatched)
+
+
+def _describe_previous_arrow(old: Arrow, new: Arrow) -> str:
+    """Describe the old ports and encryption of an arrow as far as they differ, such as "was 8500, 8502, plaintext"."""
+    parts = [*(old.ports or ["their ports"])] if old.ports != new.ports else []
+    if old.style != new.style:
+        parts.append(old.style)
+    if old.is_two_way != new.is_two_way:
+        parts.append("two-way" if old.is_two_way else "one-way")
+    return f"was {', '.join(parts)}"

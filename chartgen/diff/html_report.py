@@ -12,14 +12,13 @@ from chartgen.chart.requirements import Requirements, derive_requirements
 from chartgen.chart.requirements import text as requirements_text
 from chartgen.chart.requirements.commands import format_create_command
 from chartgen.diagram.svg import render_svg
-from chartgen.diff import html_upgrade
+from chartgen.diff import html_network, html_upgrade, html_vault
 from chartgen.diff.difference import UpgradeDiff
 from chartgen.diff.html_upgrade import Procedure, Verdict
 from chartgen.diff.state import ReleaseState
 from chartgen.findings import Finding, flatten_findings, format_path
 from chartgen.impact.steps import Step
 from chartgen.kubernetes.fields import select_well_formed
-from chartgen.network.model import Connection, Topology, format_ports
 from chartgen.network.topology import derive_topology
 from chartgen.render import scalar
 from chartgen.schema import bundled_paths, consul_versions
@@ -31,7 +30,6 @@ from chartgen.values.user_text import replace_nonprintable
 # the cells of a row in a table
 Row = tuple[str, ...]
 _VALID = Verdict("safe", "The values are valid.")
-_OUTSIDE_THE_CHART = "set outside the chart"
 
 
 def render_html_report(
@@ -39,22 +37,31 @@ def render_html_report(
 ) -> str:
     """Render the HTML report for the `new` state. With `difference` and `old`, the report is about the upgrade."""
     objects = select_well_formed(new.objects)
-    topology = derive_topology(objects)
+    topology = derive_topology(objects, html_upgrade.list_restarted_workloads(difference))
     old_topology = None if old is None else derive_topology(select_well_formed(old.objects))
     requirements = derive_requirements(objects, new.values or {}, new.target.release, new.target.namespace)
     findings = [*flatten_findings(new.findings)]
     datacenter = tree.get_value(new.values or {}, ("global", "datacenter"))
+    verdict = _VALID if difference is None else html_upgrade.build_verdict(difference)
+    warnings = [f"Warning: {finding.message}" for finding in findings if finding.severity == "warning"]
+    vault_rows = html_vault.list_access_rows(new)
     report = _load_report_template().render(
         title=new.name if old is None else f"{old.name} → {new.name}",
         version=consul_versions.get_current_version().version,
         datacenter=datacenter,
-        verdict=_add_warnings(_VALID if difference is None else html_upgrade.build_verdict(difference), findings),
-        procedures=[*_iter_secret_procedures(requirements, new, old), *html_upgrade.iter_procedures(difference)],
+        verdict=_add_highlights(verdict, [*html_network.describe_exposure_changes(topology, old_topology), *warnings]),
+        procedures=[
+            *html_vault.iter_procedures(vault_rows, old),
+            *_iter_secret_procedures(requirements, new, old),
+            *html_upgrade.iter_procedures(difference),
+        ],
         diagrams=[Markup(render_svg(topology, old_topology, is_narrow=is_narrow)) for is_narrow in (False, True)],
         changes=html_upgrade.group_changed_objects(difference) if difference is not None else None,
         findings=[*map(_build_finding_row, findings)],
-        connections=_group_connection_rows(topology, old_topology),
-        requirements=[*requirements_text.list_cluster_requirements(requirements)],
+        connections=html_network.group_connection_rows(topology, old_topology),
+        open_ports=html_network.list_open_port_rows(topology),
+        vault=vault_rows,
+        requirements=[*requirements_text.list_cluster_requirements(_omit_existing_objects(requirements, old))],
         workloads=[*_iter_workload_rows(requirements)],
         secrets=[*_iter_secret_rows(requirements)],
         images=[*_iter_image_rows(new, findings)],
@@ -67,7 +74,9 @@ def render_html_report(
 def _load_report_template() -> Template:
     directory = bundled_paths.TEMPLATES / "_page"
     environment = Environment(loader=FileSystemLoader(directory), autoescape=True, trim_blocks=True, lstrip_blocks=True)
-    environment.filters.update(printable=replace_nonprintable, prose=_format_prose, command=_format_command)
+    environment.filters.update(
+        printable=replace_nonprintable, prose=_format_prose, command=_format_command, key=_format_key
+    )
     return environment.get_template("page.html.j2")
 
 
@@ -91,11 +100,22 @@ def _format_command(text: str) -> Markup:
     return Markup().join(parts)
 
 
-def _add_warnings(verdict: Verdict, findings: Sequence[Finding]) -> Verdict:
-    """Return the verdict with the warnings about the values, which always call for a review."""
-    warnings = [f"Warning: {finding.message}" for finding in findings if finding.severity == "warning"]
-    level = "caution" if warnings and verdict.level == "safe" else verdict.level
-    return verdict._replace(level=level, highlights=[*verdict.highlights, *warnings])
+def _format_key(text: str) -> Markup:
+    """Escape a dotted key for HTML, so that it wraps after its dots."""
+    return Markup(".<wbr>").join(replace_nonprintable(text).split("."))
+
+
+def _add_highlights(verdict: Verdict, highlights: Sequence[str]) -> Verdict:
+    """Return the verdict with more highlights, which always call for a review."""
+    level = "caution" if highlights and verdict.level == "safe" else verdict.level
+    return verdict._replace(level=level, highlights=[*verdict.highlights, *highlights])
+
+
+def _omit_existing_objects(requirements: Requirements, old: ReleaseState | None) -> Requirements:
+    """Return the requirements without the cluster-scoped objects that the release has before the upgrade."""
+    existing = {(data["kind"], data["metadata"]["name"]) for data in (old.objects if old else ())}
+    added = tuple(identity for identity in requirements.cluster_objects if identity not in existing)
+    return requirements._replace(cluster_objects=added)
 
 
 def _iter_secret_procedures(
@@ -122,33 +142,6 @@ def _build_finding_row(finding: Finding) -> Row:
     span = finding.spans[0] if finding.spans else None
     location = f"{span.source}:{span.line}" if span is not None and span.line else format_path(finding.path)
     return f"{finding.severity}: {finding.message}", location, str(finding.hint)
-
-
-def _group_connection_rows(new: Topology, old: Topology | None) -> dict[bool, list[tuple[str, Row]]]:
-    """Return the status and cells of each connection, by whether it crosses the cluster boundary."""
-    new_rows, old_rows = (
-        {_build_connection_row(topology, connection): None for connection in topology.connections}
-        for topology in (new, old or new)
-    )
-    groups: dict[bool, list[tuple[str, Row]]] = {True: [], False: []}
-    for entry in new_rows | old_rows:
-        crosses_boundary, row = entry
-        groups[crosses_boundary].append(
-            ("added" if entry not in old_rows else "" if entry in new_rows else "removed", row)
-        )
-    return groups
-
-
-def _build_connection_row(topology: Topology, connection: Connection) -> tuple[bool, Row]:
-    """Return whether a connection crosses the cluster boundary, and its table cells."""
-    source, target = topology.components[connection.source], topology.components[connection.target]
-    return "outside" in (source.location, target.location), (
-        source.full_title,
-        target.full_title + (f" (via {connection.via})" if connection.via else ""),
-        ", ".join(format_ports(connection.ports)) or _OUTSIDE_THE_CHART,
-        _OUTSIDE_THE_CHART if connection.encryption == "unknown" else connection.encryption,
-        connection.purpose,
-    )
 
 
 def _iter_workload_rows(requirements: Requirements) -> Iterator[Row]:

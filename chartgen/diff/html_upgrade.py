@@ -80,6 +80,15 @@ def build_verdict(difference: UpgradeDiff) -> Verdict:
     return Verdict("caution" if highlights or difference.advice else "safe", result, summary, highlights)
 
 
+def list_restarted_workloads(difference: UpgradeDiff | None) -> list[tuple[str, str]]:
+    """Return the kind and name of each workload whose pods the upgrade restarts."""
+    return [
+        (impact.change.kind, impact.change.name)
+        for impact in (difference.impacts if difference is not None else ())
+        if impact.change.what == "changed" and any(effect.consequence == "restarts" for effect in impact.effects)
+    ]
+
+
 def iter_procedures(difference: UpgradeDiff | None) -> Iterator[Procedure]:
     """Yield the commands that work around each harmful change, then the steps that Consul requires."""
     if difference is None:

@@ -28,16 +28,16 @@ def connect_agents(builder: TopologyBuilder) -> None:
                 builder.connect_to_listeners(SERVERS, key, "serflan-*")
         for text in list_addresses(builder, key, "retry_join_wan", "retry-join-wan"):
             address = parse_address(text, defaults["wan_gossip"])
-            target = builder.add_remote("wan-servers", "Servers of other datacenters", address)
+            target = builder.add_component_at("wan-servers", "Servers of other datacenters", address)
             _connect_foreign_servers(builder, key, target, address, "WAN gossip")
         for text in list_addresses(builder, key, "recursors", "recursor"):
             address = parse_address(text, 53)
-            target = builder.add_remote("recursors", "Upstream DNS", address)
+            target = builder.add_component_at("recursors", "Upstream DNS", address)
             ports = list_known_ports(address, "TCP", "UDP")
             builder.connect(key, target, ports, "none", "DNS recursion", is_common=True)
         if url := get_map(agent.configuration, "global_registry").get("address"):
             address = parse_address(str(url))
-            target = builder.add_remote("global-registry", "Global registry", address)
+            target = builder.add_component_at("global-registry", "Global registry", address)
             builder.connect(key, target, list_known_ports(address), address.encryption, "Global registry")
 
 
@@ -60,7 +60,7 @@ def list_strings(configuration: Mapping[str, Any], option: str) -> list[str]:
 def _connect_foreign_servers(builder: TopologyBuilder, key: str, target: str, address: Address, pool: str) -> None:
     """Connect an agent to servers outside the release. Gossip flows both ways, and so does RPC between servers."""
     rpc_port = Port(bundle.load_table("network")["default_ports"]["rpc"])
-    builder.connect(key, target, [rpc_port], builder.get_rpc_encryption(key), "RPC")
+    builder.connect(key, target, [rpc_port], builder.get_tls_encryption(key), "RPC")
     builder.connect(key, target, list_known_ports(address, "TCP", "UDP"), builder.get_gossip_encryption(key), pool)
     builder.connect_to_listeners(target, key, "serfwan-*" if pool == "WAN gossip" else "serflan-*")
     builder.connect_to_listeners(target, key, "server")

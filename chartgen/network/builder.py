@@ -4,8 +4,9 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from chartgen.impact.servers import AgentGroup, iter_config_files, read_agent_group
+from chartgen.kubernetes.accessors import get_map
 from chartgen.network.addresses import Address, parse_port
-from chartgen.network.model import EXTERNAL_SERVERS, SERVERS, Component, Connection, Location, Port, Topology
+from chartgen.network.model import EXTERNAL_SERVERS, SERVERS, Component, Connection, Location, Port
 from chartgen.network.workloads import Listener, Workload
 
 WORKLOAD_KINDS = ("DaemonSet", "Deployment", "StatefulSet")
@@ -29,8 +30,8 @@ class TopologyBuilder:
             if key in (SERVERS, "client"):
                 self.agents[key] = read_agent_group(key, data, objects)
                 self.config_files[key] = [options for _, options in iter_config_files(workload.pod, objects)]
-        # the ports and purposes of each connection; the key has neither
-        self._connections: dict[Connection, tuple[dict[Port, None], dict[str, None]]] = {}
+        # the ports and purposes of each connection, by the connection without them and by whether it is gossip
+        self._uses: dict[tuple[Connection, bool], dict[tuple[Port | None, str], None]] = {}
 
     def _choose_key(self, workload: Workload) -> str:
         if workload.role in ("ingress-gateway", "terminating-gateway"):
@@ -47,22 +48,22 @@ class TopologyBuilder:
         """Return the workloads whose pods have the selector's labels, by component key."""
         return {key: workload for key, workload in self.workloads.items() if workload.has_labels(selector)}
 
-    def add(self, key: str, title: str, location: Location = "cluster", **details: str) -> str:
+    def add_component(self, key: str, title: str, location: Location = "cluster", **details: str) -> str:
         """Add a component that the chart does not create, unless it exists. Return its key."""
         self.components.setdefault(key, Component(key, key, title, location))
-        self.describe(key, **details)
+        self.add_details(key, **details)
         return key
 
-    def describe(self, key: str, **details: str) -> None:
+    def add_details(self, key: str, **details: str) -> None:
         """Add the non-empty details to a component."""
         component = self.components[key]
         added = {subject: text for subject, text in details.items() if text}
         self.components[key] = component._replace(details={**component.details, **added})
 
-    def add_remote(self, key: str, title: str, address: Address) -> str:
+    def add_component_at(self, key: str, title: str, address: Address) -> str:
         """Add the component at an address, or add the address to the component's details. Return its key."""
-        self.add(key, title, "cluster" if address.is_in_cluster else "outside")
-        self.describe(key, **{f"host {address.host}": address.host})
+        self.add_component(key, title, "cluster" if address.is_in_cluster else "outside")
+        self.add_details(key, **{f"host {address.host}": address.host})
         return key
 
     def resolve_servers(self, address: Address) -> str:
@@ -73,7 +74,7 @@ class TopologyBuilder:
             if address.host.startswith("auto-join") or names & {*address.host.split(".")}:
                 return SERVERS
         title = "Servers of another release" if address.is_in_cluster else "External servers"
-        return self.add_remote(EXTERNAL_SERVERS, title, address)
+        return self.add_component_at(EXTERNAL_SERVERS, title, address)
 
     def connect(
         self,
@@ -88,11 +89,9 @@ class TopologyBuilder:
     ) -> None:
         """Add a connection, or extend the connection that has the same ends and encryption."""
         # gossip stays separate, because it is not protected by TLS even if both are disabled
-        kind = "gossip" if "gossip" in purpose else ""
-        key = Connection(source, target, (), encryption, kind, via, is_common)
-        known_ports, purposes = self._connections.setdefault(key, ({}, {}))
-        known_ports.update(dict.fromkeys(ports))
-        purposes[purpose] = None
+        key = Connection(source, target, (), encryption, via, is_common), "gossip" in purpose
+        uses: list[tuple[Port | None, str]] = [(port, purpose) for port in ports]
+        self._uses.setdefault(key, {}).update(dict.fromkeys(uses or [(None, purpose)]))
 
     def connect_to_listeners(self, source: str, target: str, pattern: str, purpose: str = "") -> None:
         """Add a connection to the ports of a workload whose names match a glob."""
@@ -102,12 +101,20 @@ class TopologyBuilder:
 
     def get_encryption(self, key: str, listener: Listener) -> str:
         """Return how the traffic to a workload's listener is encrypted."""
-        if listener.encryption == "agent":
-            return self.get_rpc_encryption(key)
+        if listener.encryption == "rpc" and self._has_mutual_rpc(key):
+            return "mTLS"
+        if listener.encryption in ("agent", "rpc"):
+            return self.get_tls_encryption(key)
         return self.get_gossip_encryption(key) if listener.encryption == "gossip" else listener.encryption
 
-    def get_rpc_encryption(self, key: str) -> str:
-        """Return how an agent's RPC and gRPC traffic is encrypted."""
+    def _has_mutual_rpc(self, key: str) -> bool:
+        """Return whether an agent requires a client certificate for RPC."""
+        tls = get_map(self.agents[key].configuration, "tls")
+        options = {**get_map(tls, "defaults"), **get_map(tls, "internal_rpc")}
+        return self.get_tls_encryption(key) == "TLS" and bool(options.get("verify_incoming"))
+
+    def get_tls_encryption(self, key: str) -> str:
+        """Return "TLS" if an agent has TLS enabled, and "none" otherwise."""
         return "TLS" if self.workloads[key].select_listeners("https") else "none"
 
     def get_gossip_encryption(self, key: str) -> str:
@@ -117,14 +124,11 @@ class TopologyBuilder:
             return "gossip key"
         return "unknown" if agent is None or agent.loaded_volumes else "none"
 
-    def build(self) -> Topology:
-        """Return the topology, with the connections grouped by source."""
+    def list_connections(self) -> list[Connection]:
+        """Return the connections found so far, grouped by source."""
         order = {key: index for index, key in enumerate(self.components)}
-        connections = [
-            key._replace(ports=tuple(sorted(ports, key=lambda port: port.number or 0)), purpose=", ".join(purposes))
-            for key, (ports, purposes) in self._connections.items()
-        ]
-        return Topology(self.components, tuple(sorted(connections, key=lambda connection: order[connection.source])))
+        connections = [connection._replace(uses=tuple(uses)) for (connection, _), uses in self._uses.items()]
+        return sorted(connections, key=lambda connection: order[connection.source])
 
 
 def get_gateway_name(workload: Workload) -> str:

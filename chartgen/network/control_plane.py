@@ -21,7 +21,7 @@ def connect_to_servers(builder: TopologyBuilder) -> None:
             _JOBS, _JOBS, "Jobs", details={"when": "setup and cleanup"}, is_installed=True
         )
     for key, workload in _list_pods(builder):
-        connect_like_workload(builder, key, workload)
+        connect_to_configured_servers(builder, key, workload)
 
 
 def _list_pods(builder: TopologyBuilder) -> list[tuple[str, Workload]]:
@@ -29,7 +29,7 @@ def _list_pods(builder: TopologyBuilder) -> list[tuple[str, Workload]]:
     return [*builder.workloads.items(), *((_JOBS, job) for job in builder.jobs)]
 
 
-def connect_like_workload(builder: TopologyBuilder, key: str, workload: Workload) -> None:
+def connect_to_configured_servers(builder: TopologyBuilder, key: str, workload: Workload) -> None:
     """Connect a component to the servers that a workload's environment and flags specify."""
     environment = workload.environment
 
@@ -61,13 +61,15 @@ def connect_to_kubernetes(builder: TopologyBuilder) -> None:
         if key == "client" and "provider=k8s" in " ".join(list_addresses(builder, key, "retry_join", "retry-join")):
             purpose = "Cloud auto-join"
         if purpose:
-            builder.add(KUBERNETES_API, "Kubernetes API server")
+            builder.add_component(KUBERNETES_API, "Kubernetes API server")
             builder.connect(key, KUBERNETES_API, [_API_PORT], "TLS", purpose, is_common=key == "prometheus")
+        if key == SERVERS and get_map(builder.agents[key].configuration, "acl").get("enabled"):
+            builder.connect(key, KUBERNETES_API, [_API_PORT], "TLS", "Verifies ACL logins")
         if url := workload.get_flag("auth-method-host"):
             caller = EXTERNAL_SERVERS if EXTERNAL_SERVERS in builder.components else REMOTE
             if caller in builder.components:
                 address = parse_address(url, _API_PORT.number)
-                builder.add(KUBERNETES_API, "Kubernetes API server", address=address.host)
+                builder.add_component(KUBERNETES_API, "Kubernetes API server", address=address.host)
                 builder.connect(caller, KUBERNETES_API, list_known_ports(address), "TLS", "Verifies ACL logins")
     if "connect-injector" in builder.workloads:
         _connect_webhooks(builder, builder.workloads["connect-injector"])
@@ -88,17 +90,17 @@ def connect_to_vault(builder: TopologyBuilder) -> None:
     """Add the connections of Vault Agent sidecars, and of servers that use Vault as the mesh CA."""
     for url in _iter_ca_addresses(builder):
         address = parse_address(url)
-        builder.add_remote("vault", "Vault", address)
+        builder.add_component_at("vault", "Vault", address)
         builder.connect(SERVERS, "vault", list_known_ports(address), address.encryption, "Mesh CA")
     for key, workload in _list_pods(builder):
         if workload.annotations.get("vault.hashicorp.com/agent-inject") != "true":
             continue
         if url := str(workload.annotations.get("vault.hashicorp.com/service") or ""):
             address = parse_address(url)
-            builder.add_remote("vault", "Vault", address)
+            builder.add_component_at("vault", "Vault", address)
             builder.connect(key, "vault", list_known_ports(address), address.encryption, "Secrets", is_common=True)
         else:
-            builder.add("vault", "Vault", "outside", agent="address set by the Vault Agent injector")
+            builder.add_component("vault", "Vault", "outside", agent="address set by the Vault Agent injector")
             builder.connect(key, "vault", [], "unknown", "Secrets", is_common=True)
 
 

@@ -5,7 +5,7 @@ from chartgen.kubernetes.accessors import get_map
 from chartgen.network.addresses import parse_address
 from chartgen.network.agents import list_option_strings
 from chartgen.network.builder import TopologyBuilder, list_known_ports
-from chartgen.network.control_plane import connect_like_workload
+from chartgen.network.control_plane import connect_to_configured_servers
 from chartgen.network.model import MESH, REMOTE, SERVERS, Port
 from chartgen.network.workloads import Workload
 
@@ -19,7 +19,9 @@ def connect_proxies(builder: TopologyBuilder) -> None:
         _add_injected_pods(builder, injector)
     for key, workload in builder.workloads.items():
         if workload.role == "terminating-gateway":
-            builder.connect(key, builder.add("services", "External services", "outside"), [], "unknown", _TRAFFIC)
+            builder.connect(
+                key, builder.add_component("services", "External services", "outside"), [], "unknown", _TRAFFIC
+            )
         if key == "mesh-gateway":
             _connect_mesh_gateway(builder, injector)
         if injector is None:
@@ -39,16 +41,18 @@ def _connect_to_sidecars(builder: TopologyBuilder, key: str) -> None:
 def _add_injected_pods(builder: TopologyBuilder, injector: Workload) -> None:
     """Add the mesh workloads and API gateways. The injector passes its own server address on to both."""
     selection = "by default" if injector.get_flag("default-inject") == "true" else "by annotation"
-    builder.add(MESH, "Mesh workloads", pods="your pods, each with an Envoy sidecar", injection=f"injected {selection}")
-    connect_like_workload(builder, MESH, injector)
+    builder.add_component(
+        MESH, "Mesh workloads", pods="your pods, each with an Envoy sidecar", injection=f"injected {selection}"
+    )
+    connect_to_configured_servers(builder, MESH, injector)
     _connect_to_sidecars(builder, MESH)
     for job in builder.jobs:
         if service_type := job.get_flag("service-type"):
-            key = builder.add("api-gateway", "API gateways", pods="only if you create a Gateway resource")
-            connect_like_workload(builder, key, injector)
+            key = builder.add_component("api-gateway", "API gateways", pods="only if you create a Gateway resource")
+            connect_to_configured_servers(builder, key, injector)
             _connect_to_sidecars(builder, key)
             if service_type in ("LoadBalancer", "NodePort"):
-                callers = builder.add("callers", "External clients", "outside")
+                callers = builder.add_component("callers", "External clients", "outside")
                 builder.connect(
                     callers, key, [], "unknown", "Listeners of the Gateways that you create", via=service_type
                 )
@@ -67,13 +71,15 @@ def _connect_mesh_gateway(builder: TopologyBuilder, injector: Workload | None) -
     }
     if not any(kinds.values()):
         return
-    builder.add(REMOTE, ", ".join(kind for kind, is_enabled in kinds.items() if is_enabled).capitalize(), "outside")
+    builder.add_component(
+        REMOTE, ", ".join(kind for kind, is_enabled in kinds.items() if is_enabled).capitalize(), "outside"
+    )
     primary = configuration.get("primary_datacenter")
     if primary and primary != configuration.get("datacenter"):
-        builder.describe(REMOTE, primary=f"primary: {primary}")
+        builder.add_details(REMOTE, primary=f"primary: {primary}")
     primary_gateways = [*map(parse_address, list_option_strings(builder, SERVERS, "primary_gateways"))]
     for address in primary_gateways:
-        builder.add_remote(REMOTE, "", address)
+        builder.add_component_at(REMOTE, "", address)
     ports = [port for address in primary_gateways for port in list_known_ports(address)]
     builder.connect("mesh-gateway", REMOTE, ports, "mTLS", _TRAFFIC)
     if is_federated:
@@ -83,4 +89,13 @@ def _connect_mesh_gateway(builder: TopologyBuilder, injector: Workload | None) -
             # a secondary's servers dial the primary's gateways directly until their own gateway is registered
             builder.connect(SERVERS, REMOTE, ports, "mTLS", "First contact with the primary")
     if is_peered and SERVERS in builder.workloads:
-        builder.connect_to_listeners(SERVERS, "mesh-gateway", "gateway", "Peering, with peerThroughMeshGateways")
+        _connect_peering(builder)
+
+
+def _connect_peering(builder: TopologyBuilder) -> None:
+    """Add both paths between the servers of peered clusters. The user's Mesh resource selects one of them."""
+    direct, through_gateways = "Peering (default path)", "Peering (with peerThroughMeshGateways)"
+    builder.connect(SERVERS, REMOTE, [], "TLS", direct)
+    builder.connect_to_listeners(REMOTE, SERVERS, "grpc", direct)
+    builder.connect_to_listeners(SERVERS, "mesh-gateway", "gateway", through_gateways)
+    builder.connect_to_listeners("mesh-gateway", SERVERS, "grpc", through_gateways)

@@ -6,7 +6,7 @@ from typing import Any
 from chartgen.kubernetes.accessors import get_map
 from chartgen.network.addresses import parse_address, parse_port
 from chartgen.network.builder import TopologyBuilder
-from chartgen.network.model import REMOTE, Component, Port
+from chartgen.network.model import REMOTE, SERVERS, Component, Port, build_port
 from chartgen.network.workloads import Listener, list_maps
 
 # the Services that are components of their own, by `component` label
@@ -17,7 +17,7 @@ _CALLERS = {
     "ui": ("browsers", "UI users"),
     "dns": ("resolvers", "DNS clients"),
     "dns-proxy": ("resolvers", "DNS clients"),
-    "server": ("agents", "External agents and proxies"),
+    SERVERS: ("agents", "External agents and proxies"),
     "client": ("nodes", "Node network"),
 }
 
@@ -34,15 +34,27 @@ def connect_entry_points(builder: TopologyBuilder) -> None:
         for listener in (*workload.listeners, *workload.other_listeners):
             number = listener.number if via == "host network" and listener.sources != "pods" else listener.host_port
             if number:
-                port = _build_port(number, listener.protocol, listener.number)
-                encryption = builder.get_encryption(key, listener)
-                builder.connect(_add_caller(builder, key), key, [port], encryption, listener.purpose, via=via)
+                _connect_entry(builder, key, key, listener, number, via)
     if REMOTE in builder.components:
         _connect_wan_address(builder)
 
 
-def _build_port(number: object, protocol: str, target: object) -> Port:
-    return Port(parse_port(number), protocol, None if target == number else parse_port(target))
+def _connect_entry(
+    builder: TopologyBuilder, target: str, key: str, listener: Listener, number: object, via: str
+) -> None:
+    """Add the connection from outside to the port `number` of `target`, which forwards to a listener of `key`."""
+    is_gossip = listener.encryption == "gossip"
+    caller = builder.add_component(*_CALLERS[SERVERS], "outside") if is_gossip else _add_caller(builder, target)
+    port, encryption = build_port(number, listener.protocol, listener.number), builder.get_encryption(key, listener)
+    builder.connect(caller, target, [port], encryption, listener.purpose, via=via)
+    # every member of a gossip pool also opens connections to every other member
+    if listener.name.startswith("serflan"):
+        for member in builder.agents:
+            builder.connect(member, caller, [], builder.get_gossip_encryption(member), listener.purpose)
+    elif listener.name.startswith("serfwan"):
+        builder.connect(key, caller, [], encryption, listener.purpose)
+    elif listener.name == "server":
+        builder.connect(key, caller, [], encryption, "RPC, if other servers join")
 
 
 def _add_caller(builder: TopologyBuilder, key: str) -> str:
@@ -50,10 +62,10 @@ def _add_caller(builder: TopologyBuilder, key: str) -> str:
     if key == "mesh-gateway" and REMOTE in builder.components:
         return REMOTE
     caller, title = _CALLERS.get(builder.components[key].role, (f"callers/{key}", "External network"))
-    return builder.add(caller, title, "outside")
+    return builder.add_component(caller, title, "outside")
 
 
-def _get_service_key(service: Mapping[str, Any]) -> str:
+def get_service_key(service: Mapping[str, Any]) -> str:
     """Return the key of a Service that is a component of its own, or ""."""
     label = str(get_map(get_map(service, "metadata"), "labels").get("component"))
     return label if label in _SERVICE_TITLES else ""
@@ -73,31 +85,29 @@ def _iter_endpoints(
 
 def _connect_service(builder: TopologyBuilder, service: Mapping[str, Any]) -> None:
     """Add the connections into a Service from outside, and from the UI and DNS Services to their pods."""
-    spec, own_key = get_map(service, "spec"), _get_service_key(service)
+    spec, service_key = get_map(service, "spec"), get_service_key(service)
     service_type = str(spec.get("type") or "ClusterIP")
     via = (
         service_type if service_type in ("LoadBalancer", "NodePort") else "external IP" * bool(spec.get("externalIPs"))
     )
     endpoints = [*_iter_endpoints(builder, service)]
     numbers = ", ".join(dict.fromkeys(str(port.get("port")) for port in list_maps(spec, "ports")))
-    if own_key:
-        builder.components[own_key] = Component(own_key, own_key, _SERVICE_TITLES[own_key], is_installed=True)
-        builder.describe(
-            own_key, service=f"{service_type} · port {numbers}", endpoints="" if endpoints else "selects no pods"
+    if service_key:
+        builder.components[service_key] = Component(
+            service_key, service_key, _SERVICE_TITLES[service_key], is_installed=True
+        )
+        builder.add_details(
+            service_key, service=f"{service_type} · port {numbers}", endpoints="" if endpoints else "selects no pods"
         )
     for port, key, listener in endpoints:
-        encryption = builder.get_encryption(key, listener)
-        if own_key:
-            builder.connect(
-                own_key, key, [Port(parse_port(listener.number), listener.protocol)], encryption, listener.purpose
-            )
+        if service_key:
+            ports = [Port(parse_port(listener.number), listener.protocol)]
+            builder.connect(service_key, key, ports, builder.get_encryption(key, listener), listener.purpose)
         elif builder.components[key].role in ("ingress-gateway", "dns-proxy") and not via:
-            builder.describe(key, service=f"{service_type} · port {numbers}")
+            builder.add_details(key, service=f"{service_type} · port {numbers}")
         if via:
             number = port.get("nodePort") if via == "NodePort" else port.get("port")
-            outer_port = _build_port(number, listener.protocol, port.get("port") if own_key else listener.number)
-            target = own_key or key
-            builder.connect(_add_caller(builder, target), target, [outer_port], encryption, listener.purpose, via=via)
+            _connect_entry(builder, service_key or key, key, listener, number, via)
 
 
 def _connect_ingress(builder: TopologyBuilder, spec: Mapping[str, Any], services: Mapping[str, Any]) -> None:
@@ -116,11 +126,10 @@ def _connect_ingress(builder: TopologyBuilder, spec: Mapping[str, Any], services
             for port, key, listener in _iter_endpoints(builder, service):
                 if (wanted.get("number") or wanted.get("name")) not in (port.get("port"), port.get("name")):
                     continue
-                target = _get_service_key(service) or key
+                target = get_service_key(service) or key
                 caller = _add_caller(builder, target)
-                builder.describe(caller, **{f"host {host}": str(host or "")})
-                inner = listener.number if target == key else port.get("port")
-                ports = [_build_port(443 if has_tls else 80, "TCP", inner)]
+                builder.add_details(caller, **{f"host {host}": str(host or "")})
+                ports = [build_port(443 if has_tls else 80, "TCP", listener.number)]
                 builder.connect(caller, target, ports, "TLS" if has_tls else "none", listener.purpose, via="Ingress")
 
 
@@ -132,9 +141,11 @@ def _connect_wan_address(builder: TopologyBuilder) -> None:
         for name in ("address-source", "address-static", "port")
     )
     if source != "Service":
-        builder.describe("mesh-gateway", wan=f"announces {parse_address(static).host if static else source}:{number}")
-    entries = [connection for connection in builder.build().connections if connection[:2] == (REMOTE, "mesh-gateway")]
+        builder.add_details(
+            "mesh-gateway", wan=f"announces {parse_address(static).host if static else source}:{number}"
+        )
+    entries = [connection for connection in builder.list_connections() if connection[:2] == (REMOTE, "mesh-gateway")]
     if not any(port.number == parse_port(number) for connection in entries for port in connection.ports):
         for listener in gateway.select_listeners("gateway"):
-            ports = [_build_port(parse_port(number), "TCP", listener.number)]
+            ports = [build_port(parse_port(number), "TCP", listener.number)]
             builder.connect(REMOTE, "mesh-gateway", ports, listener.encryption, listener.purpose, via="WAN address")

@@ -3,6 +3,8 @@
 from collections.abc import Iterable, Mapping
 from typing import Literal, NamedTuple
 
+from chartgen.network.addresses import parse_port
+
 # `node` is inside the cluster, once on every node
 Location = Literal["cluster", "node", "outside"]
 # the keys of the components that several modules refer to
@@ -28,6 +30,8 @@ class Component(NamedTuple):
     is_installed: bool = False
     # the name that tells components with the same title apart, or ""
     name: str = ""
+    # whether an upgrade restarts its pods
+    will_restart: bool = False
 
     @property
     def full_title(self) -> str:
@@ -40,7 +44,7 @@ class Port(NamedTuple):
     # the port that the source dials; None for a node port that Kubernetes assigns
     number: int | None
     protocol: str = "TCP"
-    # the port that a Service, an Ingress or a node forwards to, if it differs
+    # the container port that a Service, an Ingress or a node forwards to, if it differs
     target: int | None = None
 
 
@@ -49,15 +53,40 @@ class Connection(NamedTuple):
 
     source: str
     target: str
-    # empty if the ports are configured outside the chart
-    ports: tuple[Port, ...]
+    # each port with its purpose; the port is None if it is configured outside the chart
+    uses: tuple[tuple[Port | None, str], ...]
     # "TLS", "mTLS", "gossip key", "none", or "unknown" if it is configured outside the chart
     encryption: str
-    purpose: str
     # how the traffic enters the cluster, such as "LoadBalancer"; or ""
     via: str = ""
     # whether most pods have such a connection, as for metrics
     is_common: bool = False
+
+    @property
+    def ports(self) -> tuple[Port, ...]:
+        """The known ports, in ascending order."""
+        return tuple(sorted(dict.fromkeys(port for port, _ in self.uses if port), key=lambda port: port.number or 0))
+
+    @property
+    def purpose(self) -> str:
+        return ", ".join(dict.fromkeys(purpose for _, purpose in self.uses))
+
+    @property
+    def is_gossip(self) -> bool:
+        return "gossip" in self.purpose
+
+
+class OpenPort(NamedTuple):
+    """A container port or Service port that no connection uses."""
+
+    component: str
+    # the name of the Service, or "" for a container port
+    service: str
+    port: Port
+    encryption: str
+    purpose: str
+    # who is expected to use the port
+    clients: str
 
 
 class Topology(NamedTuple):
@@ -65,14 +94,24 @@ class Topology(NamedTuple):
 
     components: Mapping[str, Component]
     connections: tuple[Connection, ...]
+    open_ports: tuple[OpenPort, ...] = ()
 
 
 def format_ports(ports: Iterable[Port]) -> list[str]:
-    """Format each port number once, such as "443/TCP → 8443" or "8301/TCP+UDP"."""
-    protocols: dict[tuple[int | None, int | None], list[str]] = {}
+    """Format each port number once, such as "443/TCP → 8443", "80/TCP → 8500 or 8501" or "8301/TCP+UDP"."""
+    groups: dict[tuple[int | None, int | None], list[Port]] = {}
     for port in ports:
-        protocols.setdefault((port.number, port.target), []).append(port.protocol)
-    return [
-        f"{number or 'auto'}/{'+'.join(names)}" + (f" → {target}" if target else "")
-        for (number, target), names in protocols.items()
-    ]
+        # each node port that Kubernetes assigns has a number of its own
+        groups.setdefault((port.number, None if port.number else port.target), []).append(port)
+    texts = []
+    for (number, _), group in groups.items():
+        protocols = "+".join(dict.fromkeys(port.protocol for port in group))
+        targets = " or ".join(dict.fromkeys(str(port.target or number) for port in group))
+        has_target = any(port.target for port in group)
+        texts.append(f"{number or 'auto'}/{protocols}" + (f" → {targets}" if has_target else ""))
+    return texts
+
+
+def build_port(number: object, protocol: str, target: object) -> Port:
+    """Return the port that a source dials, with the container port behind it if that has another number."""
+    return Port(parse_port(number), protocol, None if target == number else parse_port(target))

@@ -13,6 +13,7 @@ from chartgen.network.workloads import Workload, list_maps
 from chartgen.values import tree
 
 _PROMETHEUS, _DATADOG, _COLLECTOR = "prometheus", "datadog", "consul-telemetry-collector"
+_DEFAULT_METRICS_PORT = 20200
 
 
 def connect_monitoring(builder: TopologyBuilder) -> None:
@@ -32,6 +33,22 @@ def connect_monitoring(builder: TopologyBuilder) -> None:
         _connect_agent_metrics(builder, key)
     if _COLLECTOR in builder.workloads:
         _connect_exporters(builder, builder.workloads[_COLLECTOR])
+    # API gateways have metrics by default, which alone does not suggest that the cluster runs Prometheus
+    if _PROMETHEUS in builder.components and (number := find_api_gateway_metrics_port(builder)):
+        _connect_prometheus(builder, "api-gateway", number, "none")
+
+
+def find_api_gateway_metrics_port(builder: TopologyBuilder) -> int | None:
+    """Return the port at which API gateways serve metrics, or None. The GatewayClassConfig overrides the injector."""
+    if "api-gateway" not in builder.components:
+        return None
+    injector = builder.workloads["connect-injector"]
+    job = next(job for job in builder.jobs if job.get_flag("service-type"))
+    if (job.get_flag("enable-metrics") or injector.get_flag("enable-gateway-metrics")) != "true":
+        return None
+    number = parse_port(job.get_flag("metrics-port") or injector.get_flag("default-prometheus-scrape-port"))
+    # the controller ignores a privileged port
+    return number if number and number >= 1024 else _DEFAULT_METRICS_PORT
 
 
 def _iter_scraped_ports(builder: TopologyBuilder, workload: Workload) -> Iterator[object]:
@@ -45,7 +62,7 @@ def _iter_scraped_ports(builder: TopologyBuilder, workload: Workload) -> Iterato
 
 
 def _connect_prometheus(builder: TopologyBuilder, key: str, port: object, encryption: str) -> None:
-    builder.add(_PROMETHEUS, "Prometheus")
+    builder.add_component(_PROMETHEUS, "Prometheus")
     builder.connect(_PROMETHEUS, key, [Port(parse_port(port))], encryption, "Metrics", is_common=True)
 
 
@@ -56,9 +73,9 @@ def _connect_agent_metrics(builder: TopologyBuilder, key: str) -> None:
         text = str(get_map(configuration, "telemetry").get(option) or "")
         if text and not text.startswith("unix:") and not (address := parse_address(text)).is_loopback:
             ports = list_known_ports(address, "TCP" if option == "statsite_address" else "UDP")
-            builder.connect(key, builder.add_remote("statsd", "StatsD server", address), ports, "none", "Metrics")
+            builder.connect(key, builder.add_component_at("statsd", "StatsD server", address), ports, "none", "Metrics")
     if any(name.startswith("ad.datadoghq.com/") and name.endswith(".checks") for name in workload.annotations):
-        builder.add(_DATADOG, "Datadog Agent", "node")
+        builder.add_component(_DATADOG, "Datadog Agent", "node")
         builder.connect_to_listeners(
             _DATADOG, key, "https" if workload.select_listeners("https") else "http", "Metrics"
         )
@@ -66,9 +83,9 @@ def _connect_agent_metrics(builder: TopologyBuilder, key: str) -> None:
     if url and key == SERVERS:
         address = parse_address(str(url))
         if address.is_in_cluster and address.host.startswith(_PROMETHEUS):
-            target = builder.add(_PROMETHEUS, "Prometheus", host=address.host)
+            target = builder.add_component(_PROMETHEUS, "Prometheus", host=address.host)
         else:
-            target = builder.add_remote("ui-metrics", "Metrics provider", address)
+            target = builder.add_component_at("ui-metrics", "Metrics provider", address)
         ports = [
             port._replace(target=_find_target_port(builder, address.host, port)) for port in list_known_ports(address)
         ]
@@ -89,7 +106,9 @@ def _connect_exporters(builder: TopologyBuilder, collector: Workload) -> None:
     """Connect the telemetry collector to the Datadog Agent on its node and to its custom exporter."""
     settings = "\n".join((collector.script, *collector.environment.values()))
     for number in re.findall(r"http://\$\(?HOST_IP\)?:([0-9]+)", settings):
-        builder.connect(_COLLECTOR, builder.add(_DATADOG, "Datadog Agent", "node"), [Port(int(number))], "none", "OTLP")
+        builder.connect(
+            _COLLECTOR, builder.add_component(_DATADOG, "Datadog Agent", "node"), [Port(int(number))], "none", "OTLP"
+        )
     for config_map in builder.select_objects("ConfigMap"):
         if get_map(config_map, "metadata").get("name") != collector.name:
             continue
@@ -97,5 +116,5 @@ def _connect_exporters(builder: TopologyBuilder, collector: Workload) -> None:
             for path, url in tree.walk_tree(json.loads(str(get_map(config_map, "data").get("config.json")))):
                 if path and path[-1] in ("endpoint", "http_collector_endpoint") and isinstance(url, str):
                     address = parse_address(url)
-                    target = builder.add_remote("exporter", "Metrics backend", address)
+                    target = builder.add_component_at("exporter", "Metrics backend", address)
                     builder.connect(_COLLECTOR, target, list_known_ports(address), address.encryption, "OTLP")

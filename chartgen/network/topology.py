@@ -1,11 +1,11 @@
 """Derive the topology of a release from its Kubernetes objects."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
 from chartgen.kubernetes import image_name
 from chartgen.kubernetes.accessors import get_map
-from chartgen.network import agents, control_plane, data_plane, exposure, monitoring
+from chartgen.network import agents, control_plane, data_plane, exposure, monitoring, open_ports
 from chartgen.network.builder import WORKLOAD_KINDS, TopologyBuilder, get_gateway_name
 from chartgen.network.model import SERVERS, Component, Topology
 from chartgen.network.workloads import Workload, list_maps
@@ -14,11 +14,15 @@ from chartgen.network.workloads import Workload, list_maps
 KINDS = (*WORKLOAD_KINDS, "ConfigMap", "HorizontalPodAutoscaler", "Ingress", "Job", "PodMonitor", "Service")
 
 
-def derive_topology(objects: Sequence[Mapping[str, Any]]) -> Topology:
-    """Derive the components and connections of a release from its objects."""
+def derive_topology(objects: Sequence[Mapping[str, Any]], restarted: Collection[tuple[str, str]] = ()) -> Topology:
+    """Derive the components and connections of a release from its objects.
+
+    `restarted` has the kind and name of each workload whose pods an upgrade restarts.
+    """
     builder = TopologyBuilder(objects)
     for key in sorted(builder.workloads, key=lambda key: key != SERVERS):
-        _add_workload(builder, key, builder.workloads[key])
+        workload = builder.workloads[key]
+        _add_workload(builder, key, workload, will_restart=(workload.kind, workload.name) in restarted)
     control_plane.connect_to_servers(builder)
     agents.connect_agents(builder)
     data_plane.connect_proxies(builder)
@@ -26,10 +30,10 @@ def derive_topology(objects: Sequence[Mapping[str, Any]]) -> Topology:
     control_plane.connect_to_kubernetes(builder)
     control_plane.connect_to_vault(builder)
     monitoring.connect_monitoring(builder)
-    return builder.build()
+    return Topology(builder.components, tuple(builder.list_connections()), open_ports.list_open_ports(builder))
 
 
-def _add_workload(builder: TopologyBuilder, key: str, workload: Workload) -> None:
+def _add_workload(builder: TopologyBuilder, key: str, workload: Workload, *, will_restart: bool) -> None:
     """Add the component for a Deployment, StatefulSet or DaemonSet."""
     # other workloads, such as extra manifests, have their kind and name as the key
     is_known = key.partition("/")[0] == workload.role
@@ -40,10 +44,11 @@ def _add_workload(builder: TopologyBuilder, key: str, workload: Workload) -> Non
         location="node" if workload.kind == "DaemonSet" else "cluster",
         is_installed=True,
         name="" if key == workload.role else get_gateway_name(workload),
+        will_restart=will_restart,
     )
-    builder.describe(key, size=_describe_size(builder, workload, "server" if key == SERVERS else "pod"))
+    builder.add_details(key, size=_describe_size(builder, workload, "server" if key == SERVERS else "pod"))
     if key == SERVERS:
-        builder.describe(key, **_describe_servers(builder, workload))
+        builder.add_details(key, **_describe_servers(builder, workload))
 
 
 def _describe_size(builder: TopologyBuilder, workload: Workload, noun: str) -> str:
@@ -70,7 +75,7 @@ def _describe_servers(builder: TopologyBuilder, servers: Workload) -> dict[str, 
         "version": f"Consul {image.tag}" if image is not None and image.tag else "",
         "datacenter": f"datacenter {configuration['datacenter']}" if configuration.get("datacenter") else "",
         "storage": f"{storage} each" if storage else "",
-        "tls": f"TLS {'on' if builder.get_rpc_encryption(SERVERS) == 'TLS' else 'off'}",
+        "tls": f"TLS {'on' if builder.get_tls_encryption(SERVERS) == 'TLS' else 'off'}",
         "acls": f"ACLs {'on' if get_map(configuration, 'acl').get('enabled') else 'off'}",
         "gossip": f"gossip key {gossip}",
     }

@@ -14,7 +14,7 @@ _FLAG = re.compile(r"""(?<!\S)--?([a-z][\w-]*)=(?:'([^']*)'|"([^"]*)"|([^\n]*?)(
 
 
 class Listener(NamedTuple):
-    """A port on which a pod accepts connections. The last four fields are described in `schema/_network.yaml`."""
+    """A port on which a pod accepts connections. The fields from `purpose` on are described in `schema/_network.yaml`."""
 
     name: str
     # an integer, or a placeholder for an install-time value
@@ -25,6 +25,8 @@ class Listener(NamedTuple):
     encryption: str
     sources: str
     blocked: str
+    clients: str
+    on_demand: bool
 
 
 class Workload:
@@ -94,10 +96,10 @@ class Workload:
 
     @cached_property
     def other_listeners(self) -> list[Listener]:
-        """The container ports that `schema/_network.yaml` does not describe, such as the ports of extra containers."""
+        """The remaining container ports, such as health probes and the ports of extra containers."""
         known = {(listener.number, listener.protocol) for listener in self.listeners}
-        row = {"purpose": "Container port", "encryption": "unknown"}
-        listeners = (_build_listener(port, row) for port in self.iter_container_ports())
+        rows, default = self.description.get("other_ports", {}), {"purpose": "Container port", "encryption": "unknown"}
+        listeners = (_build_listener(port, rows.get(port.get("name"), default)) for port in self.iter_container_ports())
         return [listener for listener in listeners if (listener.number, listener.protocol) not in known]
 
     def iter_container_ports(self, container_name: str | None = None) -> Iterator[Mapping[str, Any]]:
@@ -132,6 +134,8 @@ def _build_listener(port: Mapping[str, Any], row: Mapping[str, Any]) -> Listener
         encryption=row["encryption"],
         sources=row.get("from", "any"),
         blocked=row.get("blocked", ""),
+        clients=row.get("clients", ""),
+        on_demand=row.get("on_demand", False),
     )
 
 

@@ -322,7 +322,9 @@ def gossip_host_ports_clash(values: Values, facts: Facts) -> Iterator[RuleFindin
             f"servers and client agents both use host {'ports 8502 and 8301' if has_gossip_clash else 'port 8502'}",
             ("server.exposeGossipAndRPCPorts", "client.enabled"),
             (set_to("client.enabled", False) | set_to("server.exposeGossipAndRPCPorts", False)).with_suffix(
-                "; or keep them on different nodes with client.nodeSelector and server.nodeSelector"
+                "; or make sure that no node matches both client.nodeSelector and server.nodeSelector"
+                if client["nodeSelector"] and server["nodeSelector"]
+                else "; or keep them on different nodes with client.nodeSelector and server.nodeSelector"
             ),
             is_uncertain=any(
                 (client["nodeSelector"], client["affinity"], server["nodeSelector"], server["tolerations"])

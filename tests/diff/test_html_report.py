@@ -83,6 +83,8 @@ def test_upgrade_report_has_the_verdict_then_steps_then_workloads(tmp_path: Path
 def test_federation_secret_is_copied_from_the_primary(tmp_path: Path) -> None:
     html = render_page(tmp_path, (ROOT / "examples" / "federation-secondary.yaml").read_text())
     assert any(row.startswith("consul-federation you, as a copy from the primary") for row in list_texts(html, "tr"))
+    assert "bootstrap-acl-token" not in html
+    assert any("-auth-method the chart" in row for row in list_texts(html, "tr"))
     assert list_texts(html, "pre")[0].startswith("kubectl get secret consul-federation --namespace NAMESPACE")
 
 
@@ -101,3 +103,29 @@ def test_harmless_upgrade_with_a_warning_calls_for_a_review(tmp_path: Path) -> N
     values = "server: {replicas: 4}\n"
     html = render_page(tmp_path, values, values)
     assert "No differences" in html and "Review before you apply" in html and "Warning: " in html
+
+
+def test_changed_node_port_is_in_the_verdict_and_alone_in_its_rows(tmp_path: Path) -> None:
+    values = (
+        "ingressGateways: {enabled: true, gateways: [{name: public, service: {type: NodePort, ports: "
+        "[{port: 8080, nodePort: 30080}, {port: 9090, nodePort: 30090}]}}]}\n"
+    )
+    html = render_page(tmp_path, values.replace("30090", "30091"), values)
+    opened, closed = (item for item in list_texts(html, "li") if item.startswith("Exposure"))
+    assert (
+        "outside the cluster on NodePort 30091/TCP" in opened and "no longer be reachable on NodePort 30090" in closed
+    )
+    [row] = [row for row in list_texts(html, "tr") if "30080/TCP" in row]
+    assert row.startswith("External clients")
+    assert "must not exist yet" not in html
+
+
+def test_restarted_workload_is_marked_in_the_diagram(tmp_path: Path) -> None:
+    html = render_page(tmp_path, "connectInject: {logLevel: debug}\n", "connectInject: {logLevel: warn}\n")
+    assert "Injector (changed): 1 pod, pods restart." in html
+
+
+def test_vault_roles_and_paths_are_prerequisites(tmp_path: Path) -> None:
+    html = render_page(tmp_path, (ROOT / "examples" / "vault.yaml").read_text())
+    steps = list_texts(html, "ol")[0]
+    assert "Vault Agent injector" in steps and "Bind the role consul-server" in steps and "gossip" in steps

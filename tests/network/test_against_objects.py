@@ -24,7 +24,7 @@ def list_entry_points(objects: list[Any]) -> set[tuple[str, str, int | None, str
                 and (inner, port.get("protocol") or "TCP") in pods.list_open_ports()
             ):
                 outer = port.get("nodePort") if kind == "NodePort" else port["port"]
-                target, inner = (label, port["port"]) if label in SERVICE_BOXES else (pods.key, inner)
+                target = label if label in SERVICE_BOXES else pods.key
                 entries.add((target, kind, outer, port.get("protocol") or "TCP", inner))
         for port in pods.ports:
             inner, protocol = port["containerPort"], port.get("protocol") or "TCP"
@@ -55,7 +55,7 @@ def test_every_arrow_ends_at_an_open_port(case: Any) -> None:
                 is_tls = options[inner] in ("https", "grpc_tls") or (
                     options[inner] == "server" and "https" in options.values()
                 )
-                assert (connection.encryption == "TLS") == is_tls, connection
+                assert (connection.encryption in ("TLS", "mTLS")) == is_tls, connection
 
 
 def test_arrows_into_the_cluster_are_exactly_the_exposed_ports(case: Any) -> None:
@@ -70,6 +70,28 @@ def test_arrows_into_the_cluster_are_exactly_the_exposed_ports(case: Any) -> Non
     assert drawn == list_entry_points(objects)
     has_ingress = any(data["kind"] == "Ingress" and data["spec"].get("rules") for data in objects)
     assert any(connection.via == "Ingress" for connection in connections) == has_ingress
+
+
+def test_every_container_port_and_service_port_is_listed(case: Any) -> None:
+    objects = get_objects(case)
+    topology = derive_topology(objects)
+    listed = {(connection.target, port) for connection in topology.connections for port in connection.ports}
+    listed |= {(entry.component, entry.port) for entry in topology.open_ports}
+    inner_ports = {(key, port.target or port.number, port.protocol) for key, port in listed}
+    outer_ports = {(key, port.number, port.protocol) for key, port in listed}
+    for pods in list_pods(objects):
+        for port in pods.ports:
+            assert (pods.key, port["containerPort"], port.get("protocol") or "TCP") in inner_ports
+        for service, port, _ in pods.iter_service_ports():
+            label = service["metadata"]["labels"].get("component")
+            key = label if label in SERVICE_BOXES else pods.key
+            assert (key, port["port"], port.get("protocol") or "TCP") in outer_ports
+
+
+def test_gossip_flows_in_both_directions(case: Any) -> None:
+    pairs = {connection[:2] for connection in derive_topology(get_objects(case)).connections if connection.is_gossip}
+    # a client agent that is not exposed can be reached only at its pod address
+    assert {(target, source) for source, target in pairs if source != "client"} <= pairs
 
 
 def test_every_dialed_address_has_an_arrow(case: Any) -> None:

@@ -28,6 +28,9 @@ def test_ports_are_those_that_the_source_dials() -> None:
         **{key: {"enabled": True} for key in ("client", "meshGateway", "syncCatalog", "telemetryCollector")},
     }
     assert list_connections(list_objects(TLS, values)) >= {
+        "server > remote TLS",
+        "remote > server 8502/TCP TLS",
+        "prometheus > api-gateway 20200/TCP none",
         "dns-proxy > server 8502/TCP TLS",
         "mesh > consul-telemetry-collector 20000/TCP mTLS",
         "remote > mesh-gateway LoadBalancer 443/TCP → 8443 mTLS",
@@ -43,7 +46,7 @@ def test_ports_are_those_that_the_source_dials() -> None:
 def test_federation_passes_through_the_mesh_gateway() -> None:
     assert list_connections(get_objects(ROOT / "examples" / "federation-secondary.yaml")) >= {
         "server > mesh-gateway 8443/TCP mTLS",
-        "mesh-gateway > server 8300/TCP 8501/TCP 8502/TCP TLS",
+        "mesh-gateway > server 8300/TCP mTLS",
         "remote > kubernetes 6443/TCP TLS",
     }
 
@@ -77,7 +80,9 @@ def test_component_has_its_location_and_details(example: str, key: str, location
     assert detail in component.details.values()
 
 
-@pytest.mark.parametrize(("tls", "expected"), [([], "80/TCP → 443 none"), ([{"hosts": ["*.b.c"]}], "443/TCP TLS")])
+@pytest.mark.parametrize(
+    ("tls", "expected"), [([], "80/TCP → 8501 none"), ([{"hosts": ["*.b.c"]}], "443/TCP → 8501 TLS")]
+)
 def test_ingress_port_depends_on_its_certificate(tls: list[Any], expected: str) -> None:
     ingress = {"enabled": True, "hosts": [{"host": "a.b.c"}], "tls": tls}
     assert f"browsers > ui Ingress {expected}" in list_connections(list_objects(TLS, {"ui": {"ingress": ingress}}))

@@ -47,7 +47,7 @@ class RequiredKey(NamedTuple):
 
 
 class SecretRequirement(NamedTuple):
-    """A Secret or ConfigMap that a pod uses or a Job creates."""
+    """A Secret or ConfigMap that a pod uses or the chart creates."""
 
     kind: str
     name: str
@@ -86,7 +86,7 @@ def list_secret_requirements(
     release: str,
     namespace: str,
 ) -> tuple[SecretRequirement, ...]:
-    """Return the Secrets and ConfigMaps that the workloads use or the Jobs create, sorted by kind and name.
+    """Return the Secrets and ConfigMaps that the workloads use or the chart creates, sorted by kind and name.
 
     The pods of `helm test` are not considered, because an installation does not depend on them.
     """
@@ -97,7 +97,8 @@ def list_secret_requirements(
         (data["kind"], data["metadata"]["name"], data["metadata"].get("namespace") or namespace): data
         for data in objects
     }
-    uses: dict[tuple[str, str, str], list[_Use]] = {identity: [] for identity in generated}
+    created = generated | {identity for identity in rendered if identity[0] == "Secret"}
+    uses: dict[tuple[str, str, str], list[_Use]] = {identity: [] for identity in created}
     for workload in (workload for workload in workloads if not workload.is_test):
         account = rendered.get(("ServiceAccount", workload.spec.get("serviceAccountName"), workload.namespace))
         for use in _find_uses(workload, account, values, facts):
@@ -133,7 +134,7 @@ def _find_uses(
     for flag, section in _SECTIONS_BY_FLAG.items():
         name = tree.get_value(values, (*section, "secretName"))
         is_in_vault = facts.vault and section == BOOTSTRAP_TOKEN
-        if name and not is_in_vault and any(flag in str(each.get("command")) for each in workload.containers):
+        if name and not is_in_vault and any(flag in str(container.get("command")) for container in workload.containers):
             yield _Use(workload, "Secret", str(name))
 
 

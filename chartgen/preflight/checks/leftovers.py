@@ -21,12 +21,9 @@ def _list_generated_tokens(installation: Installation) -> list[str]:
 
 
 def _find_bootstrap_token(installation: Installation) -> SecretEntry | None:
-    """Return where the ACL Job stores the bootstrap token. In a secondary datacenter, it does not bootstrap."""
+    """Return where the ACL Job stores the bootstrap token, or None if it does not bootstrap ACLs."""
     secret = find_generated_secret(installation, "bootstrap-acl-token")
-    is_replica = installation.get_value("global.acls.replicationToken.secretName") and not installation.get_value(
-        "global.acls.createReplicationToken"
-    )
-    return SecretEntry(secret, RequiredKey("token")) if secret is not None and not is_replica else None
+    return SecretEntry(secret, RequiredKey("token")) if secret is not None else None
 
 
 @check("No data is left from earlier servers", reads=list_secret_queries, applies=find_server_volume)

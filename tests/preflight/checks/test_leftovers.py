@@ -70,7 +70,7 @@ def test_upgrade_needs_the_token_only_if_acls_are_already_enabled(running, statu
 
 def test_secondary_datacenter_has_no_bootstrap_token():
     values = (ROOT / "examples/federation-secondary.yaml").read_text("utf-8")
-    assert run_check(leftovers.check_acl_tokens, values, [DATA]).status == "passed"
+    assert run_check(leftovers.check_acl_tokens, values, [DATA]) is None
 
 
 def test_unreadable_pvcs_never_lead_to_deleting_a_token():
