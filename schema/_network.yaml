@@ -82,7 +82,7 @@ workloads:
   consul-telemetry-collector:
     title: Telemetry collector
     ports:
-      proxy: {purpose: Proxy metrics, encryption: mTLS, number: 20000}
+      proxy: {purpose: Proxy metrics, encryption: mTLS, number: 20000, clients: Proxies that you configure to send metrics}
       metrics: {purpose: Metrics, encryption: none, from: pods, clients: *scraper}
       prometheus: *envoy-metrics
     other_ports:

@@ -11,8 +11,6 @@ from chartgen.cli.options import IGNORE, CompileFlags, compile_options, output_o
 from chartgen.cli.output import Output
 from chartgen.diagram import svg
 from chartgen.diff import html_report, upgrade
-from chartgen.kubernetes.fields import select_well_formed
-from chartgen.network import topology
 from chartgen.target import TargetCandidate
 
 
@@ -53,15 +51,14 @@ def page(
     old_state = (
         None if old is None else diff.load_state(old, chart_input.inputs._replace(files=(), flags=()), options, target)
     )
-    if output.format == "svg":
-        old_topology = None if old_state is None else topology.derive_topology(select_well_formed(old_state.objects))
-        output.write(svg.render_svg(topology.derive_topology(select_well_formed(new.objects)), old_topology, name))
-        return 0
     difference = (
         None
         if old_state is None
         else upgrade.assess_upgrade(diff.compare_states(old_state, new, target), old_state, new)
     )
+    if output.format == "svg":
+        output.write(svg.render_svg(*html_report.derive_topologies(new, difference, old_state), name))
+        return 0
     with target.use_consul():
         output.write(html_report.render_html_report(new, difference, old_state))
     return 0

@@ -30,6 +30,8 @@ class Router:
         self._arrow_points: set[Point] = set()
         for rect in boxes:
             self._add_line(_list_outline(rect), 0)
+        # keeps arrows off the edge of the image
+        self._add_line(_list_outline(Rect(0, 0, bounds.right, bounds.bottom)), 0, margin=0)
         for frame in frames:
             self._add_line(_list_outline(frame.rect), _FRAME_CROSSING)
             self._add_text(frame.title_rect)
@@ -112,7 +114,7 @@ class Router:
         extent = Rect(*map(min, zip(*path, strict=True)), *map(max, zip(*path, strict=True))).grow(2 * half_width)
         obstacles = [rect for rect in self._obstacles if rect.overlaps(extent)]
 
-        def rate(index: int) -> tuple[float, Rect]:
+        def rate_position(index: int) -> tuple[float, Rect]:
             x, y = path[index]
             rect = Rect(x - half_width, y - half_height, x + half_width, y + half_height)
             conflicts = 3 * sum(rect.grow(2).overlaps(other) for other in obstacles) + sum(map(rect.overlaps, ends))
@@ -123,7 +125,7 @@ class Router:
             flaws += any(rect.grow(6).overlaps(other) for other in obstacles)
             return conflicts * _OVERLAP + flaws * _CROSSING + abs(index - preferred), rect
 
-        return min(map(rate, range(len(path))))[1]
+        return min(map(rate_position, range(len(path))))[1]
 
 
 def _list_corners(path: Sequence[Point]) -> list[Point]:

@@ -51,7 +51,7 @@ class Arrow(NamedTuple):
         """The lines of the label, with two ports per line."""
         ports = [", ".join(self.ports[start : start + 2]) for start in range(0, len(self.ports), 2)]
         unknown = "listeners" if self.is_entry else "their ports"
-        return [line for line in (self.caption, *(ports or [unknown]), *textwrap.wrap(self.history, 16)) if line]
+        return [line for line in (self.caption, *(ports or [unknown]), *textwrap.wrap(self.history, 13)) if line]
 
     @property
     def is_entry(self) -> bool:
@@ -213,10 +213,10 @@ def _compare_arrows(new: Sequence[Arrow], old: Sequence[Arrow]) -> Iterator[Arro
 
 
 def _describe_previous_arrow(old: Arrow, new: Arrow) -> str:
-    """Describe the old ports and encryption of an arrow as far as they differ, such as "was 8500, 8502, plaintext"."""
-    parts = [*(old.ports or ["their ports"])] if old.ports != new.ports else []
-    if old.style != new.style:
-        parts.append(old.style)
+    """Describe the old ports and encryption of an arrow as far as they differ, such as "was plaintext 8500, 8502"."""
+    parts = [old.style] if old.style != new.style else []
+    if old.ports != new.ports:
+        parts.append(", ".join(old.ports) or "their ports")
     if old.is_two_way != new.is_two_way:
         parts.append("two-way" if old.is_two_way else "one-way")
-    return f"was {', '.join(parts)}"
+    return f"was {' '.join(parts)}"

@@ -30,7 +30,7 @@ _ROW_GAP, _ARROW_GAP = 2 * GRID, 5 * GRID
 def lay_out_wide(scene: Scene) -> Layout:
     """Position the boxes of a scene and route its arrows."""
     bands = arrange_bands(scene)
-    placer = _Placer(scene, bands)
+    placer = _BoxPlacer(scene, bands)
     rects = placer.place_bands()
     inside = [rect for key, rect in rects.items() if scene.boxes[key].component.location != "outside"]
     bottom = max((rect.bottom for rect in inside), default=4 * GRID) + 2 * GRID
@@ -69,14 +69,14 @@ def _measure_spacing(arrows: Sequence[Arrow]) -> int:
 def _route_arrows(router: Router, arrows: Sequence[Arrow], rects: dict[str, Rect]) -> list[PlacedArrow]:
     """Route the arrows that can be horizontal first, then those that can be vertical, and short before long."""
 
-    def rate(group: Sequence[Arrow]) -> tuple[bool, bool, int]:
+    def rate_difficulty(group: Sequence[Arrow]) -> tuple[bool, bool, int]:
         one, other = rects[group[0].source], rects[group[0].target]
         dx = max(one.left, other.left) - min(one.right, other.right)
         dy = max(one.top, other.top) - min(one.bottom, other.bottom)
         return dy >= 0, dx >= 0, max(dx, 0) + max(dy, 0)
 
     placed = []
-    for group in sorted(_group_parallel_arrows(arrows).values(), key=rate):
+    for group in sorted(_group_parallel_arrows(arrows).values(), key=rate_difficulty):
         spacing = 8 * GRID if _are_stacked(rects[group[0].source], rects[group[0].target]) else _measure_spacing(group)
         for index, arrow in enumerate(group):
             offset = (2 * index - len(group) + 1) * spacing // 2
@@ -88,7 +88,7 @@ def _are_stacked(one: Rect, other: Rect) -> bool:
     return one.left < other.right and other.left < one.right
 
 
-class _Placer:
+class _BoxPlacer:
     """Computes the rectangle of each box from the bands."""
 
     def __init__(self, scene: Scene, bands: Sequence[Band]) -> None:
@@ -124,7 +124,7 @@ class _Placer:
     def _place_band(self, band: Band, top: int) -> int:
         """Place the boxes of a band, and return its bottom edge."""
         if band.is_bar:
-            height = self._measure_text(band.hub, self._inner_right - self._inner_left)
+            height = self._measure_box_height(band.hub, self._inner_right - self._inner_left)
             self._rects[band.hub] = Rect(self._inner_left, top, self._inner_right, top + height)
             return top + height
         stacks = [(band.left, (_LEFT, _OUTER_LEFT)), (band.right, (_RIGHT, _OUTER_RIGHT))]
@@ -135,7 +135,7 @@ class _Placer:
         arrows = [self._parallel.get(frozenset((band.hub, key)), ()) for key in ("mesh-gateway", REMOTE)]
         headroom = 3 * GRID * is_below_proxies * sum(map(len, arrows))
         if band.hub:
-            height = max(height, self._measure_text(band.hub, _COLUMN_WIDTHS[_HUB]) - headroom)
+            height = max(height, self._measure_box_height(band.hub, _COLUMN_WIDTHS[_HUB]) - headroom)
             self._add_rect(band.hub, _HUB, top, top + headroom + height)
         for (rows, columns), stack in zip(stacks, spans, strict=True):
             for row, (start, end) in zip(rows, stack, strict=True):
@@ -155,9 +155,9 @@ class _Placer:
             if index:
                 has_arrow = frozenset((row.inner, rows[index - 1].inner)) in self._parallel
                 top = spans[-1][1] + (_ARROW_GAP if has_arrow else _ROW_GAP)
-            heights = [self._measure_text(row.inner, _COLUMN_WIDTHS[columns[0]])] if row.inner else []
+            heights = [self._measure_box_height(row.inner, _COLUMN_WIDTHS[columns[0]])] if row.inner else []
             if row.outer:
-                shared = self._measure_text(row.outer, _COLUMN_WIDTHS[columns[1]]) // self._row_counts[row.outer]
+                shared = self._measure_box_height(row.outer, _COLUMN_WIDTHS[columns[1]]) // self._row_counts[row.outer]
                 heights.append(_round_up(shared))
             key = row.inner or row.outer
             for ends, arrows in self._parallel.items():
@@ -166,7 +166,7 @@ class _Placer:
             spans.append((top, top + max(heights)))
         return spans
 
-    def _measure_text(self, key: str, width: int) -> int:
+    def _measure_box_height(self, key: str, width: int) -> int:
         """Return the height that a box needs for its text."""
         return _round_up(len(wrap_box(self._scene.boxes[key], width)) * LINE_HEIGHT + 2 * PADDING - 4)
 

@@ -19,6 +19,7 @@ from chartgen.diff.state import ReleaseState
 from chartgen.findings import Finding, flatten_findings, format_path
 from chartgen.impact.steps import Step
 from chartgen.kubernetes.fields import select_well_formed
+from chartgen.network.model import Topology
 from chartgen.network.topology import derive_topology
 from chartgen.render import scalar
 from chartgen.schema import bundled_paths, consul_versions
@@ -37,8 +38,7 @@ def render_html_report(
 ) -> str:
     """Render the HTML report for the `new` state. With `difference` and `old`, the report is about the upgrade."""
     objects = select_well_formed(new.objects)
-    topology = derive_topology(objects, html_upgrade.list_restarted_workloads(difference))
-    old_topology = None if old is None else derive_topology(select_well_formed(old.objects))
+    topology, old_topology = derive_topologies(new, difference, old)
     requirements = derive_requirements(objects, new.values or {}, new.target.release, new.target.namespace)
     findings = [*flatten_findings(new.findings)]
     datacenter = tree.get_value(new.values or {}, ("global", "datacenter"))
@@ -68,6 +68,14 @@ def render_html_report(
         values=[*_iter_value_rows(new)],
     )
     return report + "\n"
+
+
+def derive_topologies(
+    new: ReleaseState, difference: UpgradeDiff | None, old: ReleaseState | None
+) -> tuple[Topology, Topology | None]:
+    """Return the new topology, with restarted workloads marked, and the old topology if there is an old state."""
+    topology = derive_topology(select_well_formed(new.objects), html_upgrade.list_restarted_workloads(difference))
+    return topology, None if old is None else derive_topology(select_well_formed(old.objects))
 
 
 @cache

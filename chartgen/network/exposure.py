@@ -49,7 +49,10 @@ def _connect_entry(
     builder.connect(caller, target, [port], encryption, listener.purpose, via=via)
     # every member of a gossip pool also opens connections to every other member
     if listener.name.startswith("serflan"):
-        for member in builder.agents:
+        has_one_pool = any(
+            connection[:2] == ("client", SERVERS) and connection.is_gossip for connection in builder.list_connections()
+        )
+        for member in builder.agents if has_one_pool else [key]:
             builder.connect(member, caller, [], builder.get_gossip_encryption(member), listener.purpose)
     elif listener.name.startswith("serfwan"):
         builder.connect(key, caller, [], encryption, listener.purpose)

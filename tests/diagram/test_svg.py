@@ -33,7 +33,7 @@ def test_change_shows_old_and_new() -> None:
     )
     assert "Consul servers (changed): 3 → 5 servers" in text and "TLS off → on" in text
     assert "Mesh gateway (added)" in text and "Catalog sync (removed)" in text
-    assert "Injector to Consul servers on port 8501, 8502, encrypted, was 8500, 8502, plaintext." in text
+    assert "Injector to Consul servers on port 8501, 8502, encrypted, was plaintext 8500, 8502." in text
     assert "Injector: 1 pod." in text
 
 

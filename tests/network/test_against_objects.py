@@ -90,8 +90,8 @@ def test_every_container_port_and_service_port_is_listed(case: Any) -> None:
 
 def test_gossip_flows_in_both_directions(case: Any) -> None:
     pairs = {connection[:2] for connection in derive_topology(get_objects(case)).connections if connection.is_gossip}
-    # a client agent that is not exposed can be reached only at its pod address
-    assert {(target, source) for source, target in pairs if source != "client"} <= pairs
+    # agents outside the cluster have an arrow only to the members that are exposed
+    assert {(target, source) for source, target in pairs if target != "agents"} <= pairs
 
 
 def test_every_dialed_address_has_an_arrow(case: Any) -> None:
