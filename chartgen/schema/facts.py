@@ -308,9 +308,7 @@ class Facts:
 
 _ResourceEntries: TypeAlias = tuple[tuple[KeyPath, Mapping[str, Any]], ...]
 # besides sections, only these values are or contain `resources`
-_RESOURCE_KEYS = frozenset(
-    ("extraContainers", "gateways", "initContainer", "initContainerResources", "pods", "resources")
-)
+_RESOURCE_KEYS = frozenset(("extraContainers", "gateways", "initContainer", "pods", "resources"))
 
 
 def _collect_resources(node: Any, path: KeyPath) -> _ResourceEntries:

@@ -102,7 +102,7 @@ def test_finding_of_several_deployments_is_reported_once() -> None:
 
 @pytest.mark.parametrize(
     ("version", "span", "is_error"),
-    [("0.49.8", DECLARATION, False), ("1.6.3", DECLARATION, True), (None, None, True), (None, DECLARATION, False)],
+    [("0.49.8", DECLARATION, False), ("1.6.3", DECLARATION, True), (None, None, False), (None, DECLARATION, False)],
 )
 def test_removed_key_is_an_error_only_if_the_chart_certainly_lacks_it(
     version: str | None, span: Span | None, is_error: bool

@@ -63,6 +63,7 @@ def compare(directory: Path, old: str, new: str, *flags: str) -> tuple[int, dict
         (EXTERNAL, f"{EXTERNAL},global.datacenter=dc2", "datacenter or partition"),
         (EXTERNAL, "insecure.yaml", "servers"),
         (VAULT, f"{VAULT},{VAULT_KEY}=gossip", "gossip encryption"),
+        (f"{VAULT},{VAULT_KEY}=gossip", f"{VAULT},{VAULT_KEY}=other", "gossip key"),
     ],
 )
 def test_change_that_breaks_the_cluster_fails_the_gate(tmp_path: Path, old: str, new: str, subject: str) -> None:
@@ -87,7 +88,6 @@ def test_change_that_breaks_the_cluster_fails_the_gate(tmp_path: Path, old: str,
         ("", "connectInject.default=true", "mesh membership"),
         ("", "connectInject.k8sDenyNamespaces[0]=shop", "mesh membership"),
         ("", "connectInject.transparentProxy.defaultEnabled=false", "transparent proxy"),
-        (f"{VAULT},{VAULT_KEY}=gossip", f"{VAULT},{VAULT_KEY}=other", "gossip key"),
         (
             VAULT,
             f"{VAULT},{VAULT_CA}.address=https://v,{VAULT_CA}.rootPKIPath=r,{VAULT_CA}.intermediatePKIPath=i",
