@@ -418,8 +418,15 @@ object-owned:
   weight: harmful
   about: cluster
   text: >-
-    An object with the same name exists, but lacks the label and annotations of this Helm release. Helm refuses to adopt
-    it. If you give it to the release and its fields differ from the chart's, Helm 4 also needs `--force-conflicts`.
+    An object with the same name exists, but lacks the label and annotations of this Helm release. Helm will not adopt
+    it. Never take an object from a Helm release or tool that still manages it: uninstalling either one deletes the
+    object for both.
+field-conflict:
+  weight: harmful
+  about: cluster
+  text: >-
+    Someone changed a field of the release with another tool, such as `kubectl scale` or `kubectl edit`, and the chart
+    has a different value. Helm 4 uses server-side apply, which rejects this unless you pass `--force-conflicts`.
 openshift-mismatch:
   weight: harmful
   about: cluster
@@ -478,6 +485,13 @@ servers-unhealthy:
   text: >-
     Some Consul servers are not ready. This is an error if the upgrade restarts the remaining servers, which can lose
     quorum.
+upgrade-needs-steps:
+  weight: unwise
+  about: cluster
+  text: >-
+    The upgrade is safe only if an operator follows the steps in the upgrade preview, so `preflight` does not print the
+    Helm command. To print it when the steps call for it, pass `--ignore upgrade-needs-steps`.
+  hint: follow the steps in the upgrade preview
 upgrade-unsafe:
   weight: harmful
   about: cluster
@@ -647,6 +661,11 @@ pod-security-rejects-mesh:
   text: >-
     Without the CNI plugin, transparent proxy adds an init container with `NET_ADMIN` to each injected pod. A namespace
     that enforces the `baseline` or `restricted` Pod Security level rejects such pods.
+pod-security-rejects-test:
+  weight: unwise
+  about: cluster
+  text: >-
+    The namespace enforces a Pod Security level that the pod of `helm test` violates. The installation is not affected.
 pod-security-rejects-pods:
   weight: harmful
   about: cluster

@@ -9,6 +9,7 @@ from chartgen.cli.output import Output, format_chart_counts, format_table
 from chartgen.diff.difference import serialize_diff
 from chartgen.diff.text import format_diff
 from chartgen.findings import Finding
+from chartgen.preflight.checks.upgrade import MANUAL_STEPS_CODE
 from chartgen.preflight.fleet import ChartPreflight
 from chartgen.preflight.kubectl import Connection
 from chartgen.preflight.run import PreflightResult
@@ -67,7 +68,7 @@ def print_fleet_results(
     )
     output.write_findings(findings)
     for chart in charts:
-        if chart.commands:
+        if chart.commands or chart.result.needs_manual_steps:
             output.write(
                 f"\n{chart.build.name}: {_format_conclusion(chart.result, chart.commands, has_preview=output.verbose)}\n"
             )
@@ -76,7 +77,7 @@ def print_fleet_results(
 
 
 def _format_row(chart: ChartPreflight) -> tuple[str, str, str, str]:
-    context, server = chart.result.connection or (chart.build.context or "", "")
+    context, server = chart.result.connection or (chart.context, "")
     action = chart.result.helm_command.action if chart.result.helm_command else "not checked"
     return chart.build.name, context, server, f"{action}: {format_severity_counts(chart.findings) or 'ready'}"
 
@@ -120,15 +121,20 @@ def _format_checklist(result: PreflightResult, *, use_color: bool) -> Iterator[s
 def _format_conclusion(result: PreflightResult, commands: Sequence[str], *, has_preview: bool = True) -> str:
     """Format the commands to run, or the reason not to run Helm."""
     helm = result.helm_command
+    steps = "above" if has_preview else "that --verbose shows"
     if not commands or helm is None:
         errors = [finding.code for finding in result.findings if finding.severity == "error"]
+        if result.needs_manual_steps and not errors:
+            return (
+                f"Do not upgrade yet. Follow the steps {steps}. To print the Helm command when they call for it, "
+                f"pass --ignore {MANUAL_STEPS_CODE}."
+            )
         codes = errors or [finding.code for finding in result.findings if finding.severity == "warning"]
         return f"Do not {helm.action if helm else 'run Helm'} yet. First resolve: {', '.join(dict.fromkeys(codes))}."
     sentences = []
     if skipped := sum(bool(outcome.obstacle) for _, outcome in result.outcomes):
         sentences.append(f"{skipped} of {len(result.outcomes)} checks could not run.")
     if result.difference is not None and not result.difference.is_routine_upgrade:
-        steps = "above" if has_preview else "that --verbose shows"
         sentences.append(f"This upgrade is not routine. Review the changes and steps {steps} first.")
     if helm.secret_keys:
         sentences.append(f"Replace FILE with a values file that sets {', '.join(helm.secret_keys)}.")

@@ -26,6 +26,8 @@ class ChartPreflight(NamedTuple):
     result: PreflightResult
     # the commands that build and apply the chart
     commands: tuple[str, ...] = ()
+    # the context that was requested, if its cluster could not be checked
+    context: str = ""
 
     @property
     def findings(self) -> tuple[Finding, ...]:
@@ -69,4 +71,4 @@ def _check_build(
             build, result._replace(candidate=None), list_next_commands(result, kubectl, build_command)
         )
     except Rejected as rejected:
-        return ChartPreflight(build, PreflightResult(rejected.diagnostics))
+        return ChartPreflight(build, PreflightResult(rejected.diagnostics), context=kubectl.context or "")

@@ -7,6 +7,7 @@ from typing import Literal, NamedTuple
 
 from chartgen.findings import KeyPath
 from chartgen.preflight.candidate import Candidate
+from chartgen.preflight.checks.ownership import list_field_conflicts
 from chartgen.preflight.installation import HelmRelease, Installation
 from chartgen.preflight.kubectl import Kubectl
 from chartgen.preflight.snapshot import Query, Snapshot
@@ -45,6 +46,9 @@ def plan_helm_command(
         if not _has_namespace(cluster, installation.namespace):
             flags += ("--create-namespace",)
         return HelmCommand("install", installation.release, flags + ("--replace",) * has_history)
+    if existing.uses_server_side_apply and list_field_conflicts(installation.objects, installation, cluster):
+        # the command is printed only if the user has ignored `field-conflict`
+        flags += ("--force-conflicts",)
     if candidate.options.late and not rejected_keys:
         # Helm keeps the release's values by default, but only if it is given no others
         return HelmCommand(

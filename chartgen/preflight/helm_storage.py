@@ -13,7 +13,7 @@ from chartgen.kubernetes.accessors import as_map, get_map
 from chartgen.preflight.installation import HelmRelease
 from chartgen.preflight.kubectl import Kubectl, KubectlError
 from chartgen.preflight.reader import list_items
-from chartgen.preflight.snapshot import KubernetesObject, Unreadable
+from chartgen.preflight.snapshot import HelmOwner, KubernetesObject, Unreadable
 
 
 def read_helm_release(kubectl: Kubectl, name: str, namespace: str) -> HelmRelease | Unreadable | None:
@@ -26,6 +26,12 @@ def read_helm_release(kubectl: Kubectl, name: str, namespace: str) -> HelmReleas
     except KubectlError as error:
         return Unreadable(str(error))
     return decode_helm_release(list_items(answer))
+
+
+def is_release_installed(kubectl: Kubectl, owner: HelmOwner) -> bool | Unreadable:
+    """Return whether a release exists and has not been uninstalled."""
+    stored = read_helm_release(kubectl, *owner)
+    return stored if isinstance(stored, Unreadable) else stored is not None and stored.status != "uninstalled"
 
 
 def decode_helm_release(secrets: Sequence[KubernetesObject]) -> HelmRelease | Unreadable | None:
@@ -53,6 +59,7 @@ def decode_helm_release(secrets: Sequence[KubernetesObject]) -> HelmRelease | Un
         values=get_map(record, "config"),
         chart_values=get_map(chart, "values"),
         deployed_revision=_get_revision(current) if _get_label(current, "status") == "deployed" else None,
+        uses_server_side_apply=record.get("apply_method") == "ssa",
     )
 
 

@@ -12,7 +12,7 @@ from chartgen.diff.difference import UpgradeDiff
 from chartgen.findings import Finding, KeyPath, Span
 from chartgen.impact.object_diff import get_identity
 from chartgen.manifests import origin
-from chartgen.preflight.snapshot import KubernetesObject, NotReadError, Query, Unreadable, get_kind
+from chartgen.preflight.snapshot import HelmOwner, KubernetesObject, NotReadError, Query, Unreadable, get_kind
 from chartgen.render.document import ELSE, Document, get_install_order
 from chartgen.schema import names
 from chartgen.schema.facts import Facts
@@ -35,6 +35,8 @@ class HelmRelease(NamedTuple):
     chart_values: Mapping[str, Any] = {}
     # None if no revision has succeeded
     deployed_revision: int | None = 1
+    # true if Helm 4 installed the release; an upgrade keeps the apply method
+    uses_server_side_apply: bool = False
 
 
 class Location(NamedTuple):
@@ -70,6 +72,8 @@ class Installation:
     stored_release: HelmRelease | Unreadable | None = None
     # the verdict of `diff`, for an upgrade
     difference: UpgradeDiff | None = None
+    # the pods that `helm test` creates
+    test_pods: tuple[KubernetesObject, ...] = ()
 
     @property
     def existing(self) -> HelmRelease | None:
@@ -77,6 +81,16 @@ class Installation:
         if isinstance(self.stored_release, Unreadable):
             raise NotReadError(f"Helm release {self.release}", self.stored_release.reason)
         return self.stored_release
+
+    @property
+    def deployed_objects(self) -> tuple[KubernetesObject, ...]:
+        """The objects in the manifest of the release that will be upgraded; empty for an install."""
+        return self.existing.objects if self.existing else ()
+
+    @property
+    def owner(self) -> HelmOwner:
+        """The release, as Helm names it on its objects."""
+        return HelmOwner(self.release, self.namespace)
 
     @property
     def values(self) -> Mapping[str, Any]:
@@ -140,10 +154,13 @@ def plan_installation(
     """Render a chart for a release. Raise `Rejected` if only Helm can evaluate a template in its values."""
     upgrade = isinstance(stored, HelmRelease)
     documents = chart.list_installed_documents(release, namespace, upgrade)
-    objects = (data for _, data in chart.objects(release, namespace, upgrade=upgrade))
+    objects = [data for _, data in chart.objects(release, namespace, upgrade=upgrade)]
     applied = {
         document: data
         for document, data in zip(documents, objects, strict=True)
         if get_install_order(data, upgrade=upgrade)[0] != ELSE
     }
-    return Installation(release, namespace, chart, merged, tuple(applied.values()), tuple(applied), stored)
+    test_pods = tuple(data for data in objects if data["kind"] == "Pod" and data not in applied.values())
+    return Installation(
+        release, namespace, chart, merged, tuple(applied.values()), tuple(applied), stored, test_pods=test_pods
+    )

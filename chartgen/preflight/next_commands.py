@@ -26,12 +26,12 @@ class BuildCommand(NamedTuple):
 def list_next_commands(
     result: PreflightResult, kubectl: Kubectl, source: BuildCommand | Sequence[str]
 ) -> tuple[str, ...]:
-    """Return the Helm command, preceded by a build if the chart does not exist yet; nothing if there are errors.
+    """Return the Helm command, preceded by a build if the chart does not exist yet; nothing if Helm must wait.
 
     `source` is the command that builds the chart or, for a built chart, the flags that pass its install-time values.
     """
     helm, candidate, target = result.helm_command, result.candidate, result.target
-    if helm is None or candidate is None or target is None or has_errors(result.findings):
+    if helm is None or candidate is None or target is None or has_errors(result.findings) or result.needs_manual_steps:
         return ()
     if not isinstance(source, BuildCommand):
         return (helm.format_command(candidate.path, kubectl, source),)

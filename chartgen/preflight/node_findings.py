@@ -10,8 +10,9 @@ from chartgen.findings import Finding, format_path
 from chartgen.findings.hints import Hint, set_to, suggest_command
 from chartgen.kubernetes.resources import format_amount
 from chartgen.preflight.installation import Installation, Location
+from chartgen.preflight.live_objects import format_names
 from chartgen.preflight.node_matching import MISMATCHES, Obstacle
-from chartgen.preflight.rollouts import Rollout, format_rollouts
+from chartgen.preflight.rollouts import Rollout
 from chartgen.preflight.scheduling import Placement
 from chartgen.preflight.snapshot import Snapshot
 from chartgen.values import tree
@@ -44,10 +45,10 @@ class Reporter:
     def report_no_eligible_node(self, group: Sequence[Rollout], obstacles: Sequence[Obstacle]) -> Finding:
         """Report workloads that every node excludes, for the given reasons."""
         reasons = _count_obstacles(obstacles) or "the cluster has no nodes"
-        message = f"no node accepts the pods of {format_rollouts(group)}: {reasons}"
+        message = f"no node accepts the pods of {format_names(map(str, group))}: {reasons}"
         fields = [_FIELDS[obstacle.kind] for obstacle in dict.fromkeys(obstacles) if obstacle.kind in _FIELDS]
         location = group[0].locate(self.installation, *fields)
-        hint = self._suggest_more_nodes(group, obstacles, 1)
+        hint = self._suggest_more_nodes(group, obstacles, max(1, *(rollout.workload.nodes for rollout in group)))
         if all(rollout.is_daemon_set for rollout in group):
             # Helm does not wait for a DaemonSet without pods
             return location.report("no-eligible-node", message, is_certain=False, hint=hint)
@@ -78,7 +79,7 @@ class Reporter:
     def report_pending_daemons(self, rollout: Rollout, placement: Placement) -> Finding:
         """Report a DaemonSet whose pods cannot run on some of its nodes."""
         blocked = {node: each for node, each in placement.obstacles.items() if each.kind not in MISMATCHES}
-        message = f"the pods of {rollout} will stay Pending on {_format_names(blocked)}"
+        message = f"the pods of {rollout} will stay Pending on {format_names(sorted(blocked))}"
         kinds = {obstacle.kind for obstacle in blocked.values()}
         if kinds == {"resources"}:
             return self._report_shortage(rollout, placement, message, "move other pods off these nodes")
@@ -175,7 +176,7 @@ class Reporter:
 
 def _suggest_free_ports(obstacles: Iterable[Obstacle]) -> str:
     users = (obstacle.subject for obstacle in obstacles if obstacle.kind == "port")
-    return f"free the port by moving or removing {_format_names(users)}"
+    return f"free the port by moving or removing {format_names(sorted(users))}"
 
 
 def _count_obstacles(obstacles: Iterable[Obstacle]) -> str:
@@ -186,8 +187,3 @@ def _count_obstacles(obstacles: Iterable[Obstacle]) -> str:
 
 def _format_nodes(count: int) -> str:
     return f"{count} node{'' if count == 1 else 's'}"
-
-
-def _format_names(names: Iterable[str]) -> str:
-    unique = sorted(set(names))
-    return ", ".join(unique[:3]) + (f" and {len(unique) - 3} more" if len(unique) > 3 else "")

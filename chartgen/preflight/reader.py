@@ -10,6 +10,7 @@ from typing import Any, NamedTuple, TypeAlias
 from urllib.parse import urlencode
 
 from chartgen.findings import Finding, Rejected
+from chartgen.findings.hints import suggest_command
 from chartgen.kubernetes.kube_version import parse_kube_version
 from chartgen.preflight.kubectl import Connection, Kubectl, KubectlError, KubectlTimeoutError
 from chartgen.preflight.snapshot import (
@@ -28,6 +29,7 @@ from chartgen.preflight.trimming import trim_object
 Results: TypeAlias = dict[Query, tuple[KubernetesObject, ...] | Unreadable]
 
 _PARALLEL_CALLS = 4
+_JSON_FLAGS = ("--output=json", "--show-managed-fields")
 # `kubectl get` holds a whole list in memory, so these kinds are read in pages, and each page is trimmed
 _PAGED_KINDS = ("Pod", "Node", "Deployment", "CronJob", "ServiceAccount")
 _PAGE_SIZE = 500
@@ -101,9 +103,7 @@ class ClusterReader:
         first = queries[0]
         if first.name:
             references = _make_list(map(self._make_reference, queries))
-            answer = self.kubectl.read_json(
-                "get", "--filename=-", "--ignore-not-found", "--output=json", stdin=references
-            )
+            answer = self.kubectl.read_json("get", "--filename=-", "--ignore-not-found", *_JSON_FLAGS, stdin=references)
         elif first.kind in _PAGED_KINDS:
             yield from ((first.kind, data) for data in self._fetch_pages(first))
             return
@@ -111,7 +111,7 @@ class ClusterReader:
             resources = (self.resources[query.kind] for query in queries)
             names = ",".join(f"{resource.plural}.{resource.group}".rstrip(".") for resource in resources)
             scope = f"--namespace={first.namespace}" if first.namespace else "--all-namespaces"
-            answer = self.kubectl.read_json("get", names, scope, "--output=json")
+            answer = self.kubectl.read_json("get", names, scope, *_JSON_FLAGS)
         yield from ((get_kind(data), data) for data in list_items(answer))
 
     def _make_reference(self, query: Query) -> KubernetesObject:
@@ -172,7 +172,10 @@ def connect_to_cluster(kubectl: Kubectl, connection: Connection) -> ClusterReade
     except (KubectlError, Rejected) as error:
         reason = error if isinstance(error, KubectlError) else "it is not a Kubernetes API server"
         message = f"cannot reach context {connection.context} at {connection.server}: {reason}"
-        raise Rejected([Finding("cluster-unreachable", message)]) from None
+        hint = suggest_command(
+            f"{kubectl.format_program('kubectl')} version", "to test the connection and your login, run "
+        )
+        raise Rejected([Finding("cluster-unreachable", message, hint=hint)]) from None
 
 
 def _discover_resources(kubectl: Kubectl) -> dict[str, ApiResource]:

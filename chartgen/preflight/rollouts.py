@@ -59,6 +59,11 @@ class Rollout:
         return (self.workload.pods or 0) > (len(self.live_pods) if self.keeps_pods else 0)
 
     @property
+    def needs_nodes(self) -> bool:
+        """Whether the scheduler must place a pod: a new one, or one that is Pending now."""
+        return self.creates_pods or self.unscheduled_pods > 0
+
+    @property
     def unscheduled_pods(self) -> int:
         """The number of pods that will need a node, unless the workload is a DaemonSet."""
         placed = sum("nodeName" in pod["spec"] for pod in self.live_pods) if self.keeps_pods else 0
@@ -117,22 +122,16 @@ class Rollout:
         return installation.locate_value(self.key) if self.key in installation.merged.user else Location()
 
 
-def format_rollouts(rollouts: Sequence[Rollout]) -> str:
-    """Name the first workloads of a list."""
-    more = f" and {len(rollouts) - 3} more" if len(rollouts) > 3 else ""
-    return ", ".join(map(str, rollouts[:3])) + more
-
-
 def plan_rollouts(installation: Installation, cluster: Snapshot) -> list[Rollout]:
     """Return the rollout of each workload. Raise `NotReadError` if the pods of an existing release are unknown."""
     autoscalers = installation.list_objects("HorizontalPodAutoscaler")
-    running = {_get_key(data, installation): data for data in _list_running_objects(installation)}
+    running = {installation.make_query(data): data for data in installation.deployed_objects}
     rollouts = []
     for document, data in zip(installation.documents, installation.objects, strict=True):
         workload = describe_workload(data, installation.namespace, autoscalers)
         if workload is None or workload.kind == "CronJob":
             continue
-        old = running.get(_get_key(data, installation))
+        old = running.get(installation.make_query(data))
         is_unchanged = old is not None and _get_template(old) == _get_template(data)
         if is_unchanged and workload.kind not in _CONTROLLERS:
             continue
@@ -161,9 +160,9 @@ def list_departing_pods(
     for rollout in rollouts:
         kept = len(rollout.live_pods) if rollout.is_daemon_set else rollout.workload.pods
         departing += rollout.live_pods[kept if rollout.keeps_pods else 0 :]
-    remaining = {_get_key(data, installation) for data in installation.objects}
-    for data in _list_running_objects(installation):
-        if _get_key(data, installation) not in remaining:
+    remaining = {installation.make_query(data) for data in installation.objects}
+    for data in installation.deployed_objects:
+        if installation.make_query(data) not in remaining:
             departing += _list_live_pods(data, installation, cluster)
     return departing
 
@@ -179,14 +178,6 @@ def list_limits(cluster: Snapshot, namespace: str, limit_type: str) -> Iterator[
         for limits in get_map(limit_range, "spec").get("limits") or ():
             if limits.get("type") == limit_type:
                 yield limit_range["metadata"]["name"], limits
-
-
-def _list_running_objects(installation: Installation) -> Sequence[KubernetesObject]:
-    return installation.existing.objects if installation.existing else ()
-
-
-def _get_key(data: KubernetesObject, installation: Installation) -> tuple[str, str, str]:
-    return data["kind"], installation.get_namespace(data), data["metadata"]["name"]
 
 
 def _get_template(data: KubernetesObject) -> Any:

@@ -11,7 +11,8 @@ from chartgen.findings import Finding, Rejected
 from chartgen.preflight import checklist, checks, helm_storage, queries
 from chartgen.preflight.candidate import Candidate
 from chartgen.preflight.checklist import CheckOutcome
-from chartgen.preflight.checks.upgrade import dismiss_unused_crds
+from chartgen.preflight.checks.ownership import list_other_releases
+from chartgen.preflight.checks.upgrade import MANUAL_STEPS_CODE, refine_difference
 from chartgen.preflight.helm_command import HelmCommand, plan_helm_command
 from chartgen.preflight.installation import HelmRelease, Installation, plan_installation
 from chartgen.preflight.kubectl import Connection, Kubectl
@@ -40,6 +41,11 @@ class PreflightResult(NamedTuple):
     # whether the cluster was selected with --context or --kubeconfig, rather than being the current one
     has_cluster_flags: bool = False
 
+    @property
+    def needs_manual_steps(self) -> bool:
+        """Whether an operator must follow the steps of the upgrade preview instead of running Helm right away."""
+        return any(finding.code == MANUAL_STEPS_CODE for finding in self.findings)
+
 
 def run_preflight(
     candidate: Candidate, kubectl: Kubectl, on_connect: Callable[[Connection], object] = lambda _: None
@@ -54,6 +60,9 @@ def run_preflight(
     existing = stored if isinstance(stored, HelmRelease) else None
     if existing is not None:
         candidate = candidate.with_running_release(existing)
+        # the release was found, so printed commands can name it
+        found = TargetCandidate(TargetOrigin.MANIFESTS, release=target.release, namespace=target.namespace)
+        candidate = candidate._replace(options=candidate.options.with_target_candidates(found))
         target = replace(_resolve_target(candidate), install_values=existing.values)
     chart, checked = candidate.compile_chart(target)
     difference, rejected_keys = candidate.assess_upgrade(existing, target) if existing else (None, ())
@@ -62,7 +71,16 @@ def run_preflight(
         installation = plan_installation(chart, checked.expanded, target.release, target.namespace, stored)
         installation = replace(installation, difference=difference)
         cluster = cluster_reader.read_snapshot(queries.list_requests(checks.list_checks(), installation))
-        cluster = replace(cluster, kubectl=kubectl.format_program("kubectl"), helm=kubectl.format_program("helm"))
+        other_releases = {
+            owner: helm_storage.is_release_installed(cluster_reader.kubectl, owner)
+            for owner in list_other_releases(installation, cluster)
+        }
+        cluster = replace(
+            cluster,
+            other_releases=other_releases,
+            kubectl=kubectl.format_program("kubectl"),
+            helm=kubectl.format_program("helm"),
+        )
         outcomes = _run_checklist(installation, cluster, is_selected)
     findings = [
         *checked.findings,
@@ -78,7 +96,7 @@ def run_preflight(
         kubernetes_version=cluster.version,
         target=target,
         outcomes=tuple(outcomes),
-        difference=difference and dismiss_unused_crds(difference, cluster),
+        difference=difference and refine_difference(installation, difference, cluster),
         helm_command=helm_command,
         candidate=candidate,
         has_cluster_flags=bool(kubectl.list_flags()),

@@ -34,6 +34,16 @@ class Permission(NamedTuple):
         return f"the permission to {self.verb} {Query(self.kind, self.namespace)}"
 
 
+class HelmOwner(NamedTuple):
+    """The Helm release that an object belongs to."""
+
+    release: str
+    namespace: str
+
+    def __str__(self) -> str:
+        return f"Helm release {self.release} in namespace {self.namespace}"
+
+
 class Unreadable(NamedTuple):
     """The result of a request that failed."""
 
@@ -67,6 +77,8 @@ class Snapshot:
     # the objects that each query found; large kinds have only the fields that `trimming` keeps
     results: Mapping[Query, tuple[KubernetesObject, ...] | Unreadable] = field(default_factory=dict)
     permissions: Mapping[Permission, bool | Unreadable] = field(default_factory=dict)
+    # whether the other Helm releases that live objects name still exist
+    other_releases: Mapping[HelmOwner, bool | Unreadable] = field(default_factory=dict)
     # how the commands in hints start: the program, with the options that select this cluster
     kubectl: str = "kubectl"
     helm: str = "helm"
@@ -79,7 +91,11 @@ class Snapshot:
 
     def get_object(self, kind: str, name: str, namespace: str = "") -> KubernetesObject | None:
         """Return an object, or None if it does not exist. Omit `namespace` for cluster-scoped kinds."""
-        return next(iter(self._answer_query(Query(kind, namespace, name))), None)
+        return self.find_object(Query(kind, namespace, name))
+
+    def find_object(self, query: Query) -> KubernetesObject | None:
+        """Return the object that a query names, or None if it does not exist."""
+        return next(iter(self._answer_query(query)), None)
 
     def can_read(self, query: Query) -> bool:
         """Return whether the snapshot answers a query. Use it for data that only refines a result."""

@@ -3,6 +3,8 @@
 from collections.abc import Mapping
 from typing import Any
 
+from chartgen.preflight.managed_fields import FOREIGN_FIELDS, list_foreign_fields
+from chartgen.preflight.owners import get_annotated_release
 from chartgen.preflight.snapshot import KubernetesObject
 
 
@@ -59,11 +61,13 @@ _KEPT_FIELDS: Mapping[str, Mapping[str, Any]] = {
 
 
 def trim_object(data: KubernetesObject, kind: str) -> KubernetesObject:
-    """Return an object without its managed fields, and without the fields of large kinds that no check reads."""
+    """Drop the fields that no check reads. Of `managedFields`, keep only what others have set on Helm's objects."""
     trimmed = dict(_select_fields(data, _KEPT_FIELDS.get(kind)))
     trimmed["metadata"] = {key: value for key, value in trimmed["metadata"].items() if key != "managedFields"}
     if _LAST_APPLIED in (annotations := trimmed["metadata"].get("annotations") or {}):
         trimmed["metadata"]["annotations"] = {key: value for key, value in annotations.items() if key != _LAST_APPLIED}
+    if kind != "Pod" and get_annotated_release(data) and (fields := list_foreign_fields(data)):
+        trimmed[FOREIGN_FIELDS] = fields
     return {"kind": kind.partition(".")[0], **trimmed}
 
 

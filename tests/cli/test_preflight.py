@@ -206,6 +206,24 @@ def test_secrets_of_the_release_are_never_printed(project: Project) -> None:
     assert "ConfigMap/" in dropped.stdout and token not in str((kept, dropped))
 
 
+def test_upgrade_with_manual_steps_withholds_the_helm_command(project: Project) -> None:
+    project.install()
+    arguments = (
+        "-f",
+        "values.yaml",
+        "--set",
+        "global.domain=example",
+        "--ignore",
+        "servers-unhealthy,rollout-unfinished",
+    )
+    report = project.run_json(*arguments, "--fail-on", "warning")
+    assert (report["codes"], report["exit"]) == (["upgrade-needs-steps"], 1)
+    result = project.run("preflight", *arguments)
+    assert result.returncode == 0 and result.stdout.splitlines()[-1].startswith("Do not upgrade yet. Follow the steps")
+    assert "RELEASE" not in result.stdout
+    assert project.run_json(*arguments, "--ignore", "upgrade-needs-steps")["preflights"][0]["commands"]
+
+
 def test_unavailable_extension_api_does_not_stop_the_checks(project: Project) -> None:
     project.set_cluster(unavailable="metrics.k8s.io/v1beta1")
     assert project.run_json("-f", "values.yaml")["codes"] == []

@@ -50,10 +50,12 @@ class Operator:
     def _list_flags(self) -> list[str]:
         return [*(f"--set-json={key}={json.dumps(value)}" for key, value in self.values.items()), *self.flags]
 
-    def run_preflight(self, user: str = "admin") -> dict[str, Any]:
+    def run_preflight(self, user: str = "admin", *flags: str) -> dict[str, Any]:
         """Return the findings by code."""
         options = ("--kubeconfig", str(self.cluster.get_kubeconfig(user)), "--ignore", "cluster-version-unsupported")
-        result = run_chartgen("preflight", *self._list_flags(), *options, "--format", "json", cwd=self.directory)
+        result = run_chartgen(
+            "preflight", *self._list_flags(), *options, *flags, "--format", "json", cwd=self.directory
+        )
         self.report = parse_json_output("preflight", result.stdout)
         assert result.returncode == (1 if self.report["errors"] else 0), result
         return {finding["code"]: finding for finding in self.report["diagnostics"]}
@@ -249,6 +251,55 @@ def test_interrupted_and_rejected_upgrades(operator: Operator) -> None:
     del operator.values["server.storage"]
     assert operator.run_preflight().keys() == {"release-failed"}
     operator.run_printed_commands()
+
+
+def test_live_release_is_not_taken_over_then_manual_edits_and_pending_pods(operator: Operator) -> None:
+    helm, kubectl = operator.cluster.helm, f"kubectl --namespace {NAMESPACE}"
+    operator.values = {**SERVERS_ONLY, "global.name": "consul-consul"}
+    operator.install()
+    operator.wait_for_servers(3)
+
+    # a second release with the same names
+    finding = operator.run_preflight("admin", "--release=two")["object-owned"]
+    assert "Helm release consul in namespace consul" in finding["message"] and "kubectl" not in finding["hint"]
+    with pytest.raises(HelmFailed, match="invalid ownership metadata"):
+        helm.install("two", operator.build_chart(), NAMESPACE, wait=False)
+    assert "set global.name" in finding["hint"]
+    operator.values["global.name"] = "two"
+    assert operator.run_preflight("admin", "--release=two") == {}
+    helm.install("two", operator.build_chart(), NAMESPACE, wait=False)
+    helm.run("uninstall", "two", "--namespace", NAMESPACE)
+    operator.values["global.name"] = "consul-consul"
+
+    # manual edits
+    operator.run_shell(f"{kubectl} set resources statefulset consul-consul-server -c consul --limits=memory=400Mi")
+    operator.run_shell(f"{kubectl} scale statefulset consul-consul-server --replicas=2")
+    operator.wait_for_servers(2)
+    if helm.version.startswith("3"):
+        assert "field-conflict" not in operator.run_preflight()
+    else:
+        message = operator.run_preflight()["field-conflict"]["message"]
+        assert "spec.replicas" in message and "containers[consul].resources.limits.memory" in message
+        with pytest.raises(HelmFailed, match=r"(?s)conflict.*\.spec\.replicas"):
+            operator.upgrade()
+        operator.run_preflight("admin", "--ignore=field-conflict")
+    operator.run_printed_commands()
+    assert "field-conflict" not in operator.run_preflight()
+
+    # pods that are Pending although their template is unchanged
+    operator.run_shell("kubectl taint nodes --all team=db:NoSchedule")
+    try:
+        operator.run_shell(f"{kubectl} delete pods --all --force")
+        operator.wait_for_event("untolerated taint")
+        finding = operator.run_preflight()["no-eligible-node"]
+        assert finding["hint"].startswith("add 3 nodes")
+        with pytest.raises(HelmFailed, match=r"not ready|deadline"):
+            helm.upgrade("consul", operator.build_chart(), NAMESPACE, "--timeout=1s")
+        operator.follow_hint({"hint": finding["hint"].partition(", or ")[2]})
+        operator.run_preflight()
+        operator.run_printed_commands()
+    finally:
+        operator.run_shell("kubectl taint nodes --all team-")
 
 
 def test_missing_permission_stops_helm(operator: Operator) -> None:

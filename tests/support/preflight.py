@@ -5,6 +5,7 @@ assert [finding.code for finding in outcome.findings] == [...]
 """
 
 from collections.abc import Collection, Iterable
+from dataclasses import replace
 from functools import cache
 from typing import Any
 
@@ -13,6 +14,7 @@ from chartgen.compiler.checks import CheckResult
 from chartgen.compiler.options import Options
 from chartgen.preflight import checklist, queries
 from chartgen.preflight.checklist import Check, CheckOutcome
+from chartgen.preflight.checks.ownership import list_other_releases
 from chartgen.preflight.installation import HelmRelease, Installation, plan_installation
 from chartgen.preflight.snapshot import Permission, Query, Snapshot, Unreadable, get_kind, is_selected
 from chartgen.preflight.trimming import trim_object
@@ -87,11 +89,13 @@ def make_snapshot(
     version: str = "v1.35.0",
     api_versions: Collection[str] = (),
     forbidden: Collection[str | Permission] = (),
+    is_owner_installed: bool | Unreadable = True,
 ) -> Snapshot:
     """Return what the reader would return for a cluster with these objects: only what the checks request, trimmed.
 
     The cluster serves all built-in kinds of the chart, the kinds of `objects`, and `api_versions`. `forbidden` has the
-    kinds that cannot be read and the permissions that the user lacks.
+    kinds that cannot be read and the permissions that the user lacks. `is_owner_installed` applies to all other Helm
+    releases that the objects name.
     """
     objects = [*objects]
     served = [*objects, *(data for data in installation.objects if "." not in get_kind(data))]
@@ -106,7 +110,12 @@ def make_snapshot(
             found = (data for data in objects if get_kind(data) == request.kind and is_selected(data, request))
             results[request] = tuple(trim_object(data, request.kind) for data in found)
     versions = frozenset((*api_versions, *(data["apiVersion"] for data in served)))
-    return Snapshot("test", "https://test", version, versions, frozenset(map(get_kind, served)), results, permissions)
+    cluster = Snapshot(
+        "test", "https://test", version, versions, frozenset(map(get_kind, served)), results, permissions
+    )
+    return replace(
+        cluster, other_releases=dict.fromkeys(list_other_releases(installation, cluster), is_owner_installed)
+    )
 
 
 def run_check(

@@ -16,6 +16,7 @@ TOPICS = {
     "gateway_api": "Cluster",
     "webhooks": "Cluster",
     "release": "Helm release",
+    "ownership": "Helm release",
     # what must exist beforehand
     "secrets": "Secrets and certificates",
     "certificates": "Secrets and certificates",

@@ -10,6 +10,7 @@ from chartgen.preflight.installation import Installation
 from chartgen.preflight.snapshot import KubernetesObject, Snapshot
 
 CRD = "CustomResourceDefinition"
+EXISTING_CRDS_KEY = "global.crds.existing"
 
 
 def list_gateway_api_crds(installation: Installation) -> list[KubernetesObject]:

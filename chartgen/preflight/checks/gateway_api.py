@@ -6,11 +6,10 @@ from chartgen.chart.requirements.text import join_words
 from chartgen.findings import Finding
 from chartgen.findings.hints import Hint, enable, set_to
 from chartgen.preflight.checklist import check
-from chartgen.preflight.checks.crds import CRD
+from chartgen.preflight.checks.crds import CRD, EXISTING_CRDS_KEY
 from chartgen.preflight.installation import Installation
 from chartgen.preflight.snapshot import Query, Snapshot
 
-_EXISTING_CRDS = "global.crds.existing"
 _INSTALL_KEYS = ("connectInject.apiGateway.manageExternalCRDs", "global.installK8sNetworkingCRDs")
 _ALWAYS_WATCHED = ("gatewayclasses", "gateways", "httproutes", "referencegrants")
 # the injector spells its flag this way
@@ -38,15 +37,15 @@ def check_gateway_api_crds(installation: Installation, cluster: Snapshot) -> Ite
     missing = [query.name for query in _list_external_crds(installation) if cluster.get_object(CRD, query.name) is None]
     if not missing:
         return
-    listed = str(installation.get_value(_EXISTING_CRDS) or "").split()
+    listed = str(installation.get_value(EXISTING_CRDS_KEY) or "").split()
     present = [name for name in listed if name.rpartition("/")[2] not in missing]
     disabled = [key for key in _INSTALL_KEYS if not installation.get_value(key)]
     if present != listed:
-        hint = set_to(_EXISTING_CRDS, " ".join(present)).with_suffix(", which lists only what the cluster has")
+        hint = set_to(EXISTING_CRDS_KEY, " ".join(present)).with_suffix(", which lists only what the cluster has")
     elif disabled:
         hint = enable(*disabled).with_suffix(", or install the Gateway API first")
     else:
         hint = Hint("install these CRDs first")
     message = f"the injector will exit, because neither the chart nor the cluster has {join_words(missing)}"
-    location = installation.locate_value(*([_EXISTING_CRDS] if present != listed else disabled), "connectInject")
+    location = installation.locate_value(*([EXISTING_CRDS_KEY] if present != listed else disabled), "connectInject")
     yield location.report("gateway-api-missing", message, hint=hint)

@@ -1,5 +1,6 @@
 """Check the PVCs and generated Secrets that an earlier installation left behind. They only work together."""
 
+import re
 from collections.abc import Iterator
 
 from chartgen.chart.requirements import RequiredKey, Volume
@@ -42,11 +43,15 @@ def check_leftover_data(installation: Installation, cluster: Snapshot) -> Iterat
             hint = suggest_command(_format_deletion("persistentvolumeclaims", removed, volume, cluster), advice)
             yield installation.locate_value("server.replicas").report("leftover-data", message, hint=hint)
     elif installation.existing is None:
-        message = f"the servers will start with the data of an earlier installation, in {join_words(claims)}"
-        command = _format_deletion("persistentvolumeclaims", claims, volume, cluster)
+        all_claims = list_bound_claims(_include_higher_ordinals(volume, cluster), cluster)
+        message = f"the servers will start with the data of an earlier installation, in {join_words(all_claims)}"
+        command = _format_deletion("persistentvolumeclaims", all_claims, volume, cluster)
         if tokens := _list_generated_tokens(installation):
             command += f" && {_format_deletion('secrets', tokens, volume, cluster)} --ignore-not-found"
-        advice = "to keep the data, install as planned. To start empty, which permanently deletes all Consul data, run "
+        keep = "install as planned"
+        if all_claims != claims:
+            keep = f"install as many servers as last ran (up to {len(all_claims)}), because fewer may lack a quorum"
+        advice = f"to keep the data, {keep}. To start empty, which permanently deletes all Consul data, run "
         yield installation.locate_value("server").report(
             "leftover-data", message, hint=suggest_command(command, advice)
         )
@@ -101,6 +106,14 @@ def check_acl_tokens(installation: Installation, cluster: Snapshot) -> Iterator[
     advice = "keep a copy if you will restore a snapshot, which needs the old tokens. To delete them permanently, run "
     hint = suggest_command(_format_deletion("secrets", stale, volume, cluster), advice)
     yield location.report("leftover-acl-token", message, is_certain=stops_job and not is_restorable, hint=hint)
+
+
+def _include_higher_ordinals(volume: Volume, cluster: Snapshot) -> Volume:
+    """Return the volume with enough PVCs to cover those of an earlier installation that had more servers."""
+    prefix = volume.claims[0].removesuffix("0")
+    names = (claim["metadata"]["name"] for claim in cluster.list_objects("PersistentVolumeClaim", volume.namespace))
+    ordinals = [int(match[1]) for name in names if (match := re.fullmatch(rf"{re.escape(prefix)}(\d{{1,3}})", name))]
+    return volume._replace(claim_count=max(volume.claim_count - 1, *ordinals) + 1)
 
 
 def _may_be_bootstrapped(installation: Installation) -> bool:

@@ -34,8 +34,7 @@ _MAX_FINDINGS_PER_CODE = 50
 
 def _index_resource_kinds(installation: Installation) -> dict[str, str]:
     """Return the API version of each kind of Consul resource that the running release defines."""
-    objects = installation.existing.objects if installation.existing else ()
-    specs = (data["spec"] for data in objects if data["kind"] == CRD)
+    specs = (data["spec"] for data in installation.deployed_objects if data["kind"] == CRD)
     return {
         f"{spec['names']['kind']}.{CONSUL_GROUP}": f"{CONSUL_GROUP}/v1alpha1"
         for spec in specs

@@ -21,7 +21,7 @@ def check_scheduling(installation: Installation, cluster: Snapshot) -> Iterator[
     """Check selectors, taints, anti-affinity, spread constraints, host ports and resource requests."""
     nodes = {node["metadata"]["name"]: node for node in cluster.list_objects("Node")}
     planned = rollouts.plan_rollouts(installation, cluster)
-    scheduled = [rollout for rollout in planned if rollout.creates_pods and _uses_default_scheduler(rollout)]
+    scheduled = [rollout for rollout in planned if rollout.needs_nodes and _uses_default_scheduler(rollout)]
     reporter = node_findings.Reporter(installation, cluster, suppliers.find_node_autoscaler(cluster))
     # workloads that all nodes exclude for the same reasons share a finding
     excluded: dict[tuple[Obstacle, ...], list[Rollout]] = defaultdict(list)

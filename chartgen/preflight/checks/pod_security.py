@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from chartgen.findings import Finding
-from chartgen.findings.hints import Hint, suggest_command
+from chartgen.findings.hints import Hint, set_to, suggest_command
 from chartgen.kubernetes.accessors import get_map
 from chartgen.kubernetes.kube_version import parse_kube_version
 from chartgen.kubernetes.selectors import is_selected_by
@@ -44,7 +44,7 @@ def check_pod_security(installation: Installation, cluster: Snapshot) -> Iterato
         level = labels.get(_ENFORCE, "privileged")
         needed = max((rollout.workload.pod_security for rollout in members), key=pod_security.LEVELS.index)
         for rollout in members:
-            if violations := _list_violations(rollout, level):
+            if violations := _list_violations(rollout.spec, level):
                 message = (
                     f"namespace {namespace} enforces the {level} Pod Security level and will reject the pods of "
                     f"{rollout}: {'; '.join(violations)}"
@@ -57,9 +57,24 @@ def check_pod_security(installation: Installation, cluster: Snapshot) -> Iterato
                 yield location.report("pod-security-rejects-pods", message, is_certain=is_certain, hint=hint)
 
 
-def _list_violations(rollout: Rollout, level: str) -> list[str]:
-    baseline = [*pod_security.find_baseline_violations(rollout.spec)] if level != "privileged" else []
-    return baseline or ([*pod_security.find_pod_security_violations(rollout.spec)] if level == "restricted" else [])
+@check("Pod Security admits the pod of `helm test`", applies=lambda installation: installation.test_pods)
+def check_test_pods(installation: Installation, cluster: Snapshot) -> Iterator[Finding]:
+    """Warn about test pods that violate the enforced level. They do not affect the installation."""
+    for pod in installation.test_pods:
+        namespace = installation.get_namespace(pod)
+        level = _get_labels(cluster.get_object("Namespace", namespace)).get(_ENFORCE, "privileged")
+        if violations := _list_violations(pod["spec"], level):
+            message = (
+                f"`helm test` will fail, because namespace {namespace} enforces the {level} Pod Security level and "
+                f"will reject Pod {pod['metadata']['name']}: {'; '.join(violations)}"
+            )
+            hint = set_to("tests.enabled", False).with_suffix(", or add a security context to the pod with --patches")
+            yield installation.locate_value("tests.enabled").report("pod-security-rejects-test", message, hint=hint)
+
+
+def _list_violations(spec: Mapping[str, Any], level: str) -> list[str]:
+    baseline = [*pod_security.find_baseline_violations(spec)] if level != "privileged" else []
+    return baseline or ([*pod_security.find_pod_security_violations(spec)] if level == "restricted" else [])
 
 
 def _is_violation_certain(rollout: Rollout, labels: Mapping[str, str], cluster: Snapshot) -> bool:

@@ -9,6 +9,7 @@ from chartgen.findings.hints import suggest_command
 from chartgen.impact.consequences import Effect
 from chartgen.impact.effects import HARMFUL_CONSEQUENCES, Impact
 from chartgen.impact.servers import find_consul_container, find_workload, read_servers
+from chartgen.impact.steps import Advice, Step
 from chartgen.impact.upgrade_path import check_version_change
 from chartgen.kubernetes.accessors import get_map
 from chartgen.kubernetes.selectors import matches_label_selector
@@ -16,7 +17,10 @@ from chartgen.preflight.checklist import check
 from chartgen.preflight.checks.crds import CRD
 from chartgen.preflight.installation import Installation, Location
 from chartgen.preflight.live_objects import format_names, get_labels
+from chartgen.preflight.server_data import has_server_data
 from chartgen.preflight.snapshot import KubernetesObject, Query, Snapshot
+
+MANUAL_STEPS_CODE = "upgrade-needs-steps"
 
 
 def _get_crd_deletion_query(impact: Impact) -> Query | None:
@@ -33,8 +37,10 @@ def _index_crd_deletions(installation: Installation) -> dict[Query, Impact]:
 
 
 def _locate_cause(impact: Impact) -> Location:
-    """Locate the first value that causes a change."""
-    causes = (*impact.change.causes, *(cause for field in impact.change.fields for cause in field.causes))
+    """Locate the value that causes the most severe effect of a change, or else any part of the change."""
+    path = impact.effects[0].path
+    fields = sorted(impact.change.fields, key=lambda field: field.path[: len(path)] != path)
+    causes = (*(cause for field in fields for cause in field.causes), *impact.change.causes)
     return next((Location(cause.path, (cause.span,)) for cause in causes if cause.span), Location())
 
 
@@ -45,13 +51,22 @@ def _is_kept(impact: Impact, cluster: Snapshot) -> bool:
     return get_map(get_map(live, "metadata"), "annotations").get("helm.sh/resource-policy") == "keep"
 
 
+def _is_absent(data: KubernetesObject, installation: Installation, cluster: Snapshot) -> bool:
+    """Return whether an object is known not to exist in the cluster."""
+    query = installation.make_query(data)
+    return cluster.can_read(query) and cluster.find_object(query) is None
+
+
 def _list_crd_deletion_queries(installation: Installation) -> Iterator[Query]:
     for query, impact in _index_crd_deletions(installation).items():
         yield from (query, Query(CRD, name=impact.change.name))
 
 
-def dismiss_unused_crds(difference: UpgradeDiff, cluster: Snapshot) -> UpgradeDiff:
-    """Return the verdict of `diff` without the data loss that it assumes for CRDs that turn out to be empty or kept."""
+def refine_difference(installation: Installation, difference: UpgradeDiff, cluster: Snapshot) -> UpgradeDiff:
+    """Return the verdict of `diff` without the harm that the live objects rule out.
+
+    A deleted CRD may be empty or kept, and an object with immutable fields may have been deleted for this upgrade.
+    """
 
     def refine(impact: Impact) -> Impact:
         query = _get_crd_deletion_query(impact)
@@ -59,9 +74,28 @@ def dismiss_unused_crds(difference: UpgradeDiff, cluster: Snapshot) -> UpgradeDi
             return replace(impact, effects=(Effect("nothing", "the live CRD is annotated, so Helm keeps it"),))
         if query is not None and cluster.can_read(query) and not cluster.list_objects(query.kind):
             return replace(impact, effects=(Effect("reloads", "the cluster has no objects of this kind"),))
+        old, new = impact.change.old, impact.change.new
+        if impact.consequence == "refused" and old and new and _is_absent(new, installation, cluster):
+            return replace(impact, effects=(Effect("restarts", "the live object was deleted, so Helm creates it"),))
         return impact
 
-    return replace(difference, impacts=tuple(map(refine, difference.impacts)))
+    advice = tuple(_refine_storage_advice(item, installation, cluster) for item in difference.advice)
+    return replace(difference, impacts=tuple(map(refine, difference.impacts)), advice=advice)
+
+
+def _refine_storage_advice(advice: Advice, installation: Installation, cluster: Snapshot) -> Advice:
+    """Adapt the procedure for changing the servers' volumes if it has already begun, or if there is no data."""
+    servers = _find_deployed_servers(installation)
+    if advice.about != "storage" or advice.consequence != "refused" or servers is None:
+        return advice
+    if _is_absent(servers, installation, cluster):
+        deletions = (number for number, step in enumerate(advice.steps, 1) if "--cascade=orphan" in str(step))
+        reason = "the upgrade recreates the deleted StatefulSet, but does not change the size or class of existing PVCs"
+        return replace(advice, consequence="nothing", reason=reason, steps=advice.steps[max(deletions, default=0) :])
+    if not has_server_data(installation, cluster):
+        step = Step("Uninstall the release, delete its unbound PVCs, and install again.")
+        return replace(advice, reason="the servers' volumes are immutable, but hold no data yet", steps=(step,))
+    return advice
 
 
 @check(
@@ -73,12 +107,28 @@ def check_upgrade_impact(installation: Installation, cluster: Snapshot) -> Itera
     """Report an upgrade that `diff` finds harmful. A deleted CRD is left to `check_deleted_crds`, if it can tell."""
     if installation.difference is None:
         return
-    difference = dismiss_unused_crds(installation.difference, cluster)
+    difference = refine_difference(installation, installation.difference, cluster)
     decided = {query for query in _index_crd_deletions(installation) if cluster.can_read(query)}
     impacts = tuple(impact for impact in difference.impacts if _get_crd_deletion_query(impact) not in decided)
     if reason := replace(difference, impacts=impacts).harm_reason:
         harmful = (impact for impact in impacts if impact.consequence in HARMFUL_CONSEQUENCES)
         yield next(map(_locate_cause, harmful), Location()).report("upgrade-unsafe", f"the upgrade is unsafe: {reason}")
+
+
+@check(
+    "The upgrade needs no manual steps",
+    reads=_list_crd_deletion_queries,
+    applies=lambda installation: installation.existing,
+)
+def check_manual_steps(installation: Installation, cluster: Snapshot) -> Iterator[Finding]:
+    """Report an upgrade that is safe only if an operator follows its steps."""
+    if installation.difference is None:
+        return
+    difference = refine_difference(installation, installation.difference, cluster)
+    # a harmful upgrade has its own finding, and the steps for a rollback can wait
+    advice = tuple(item for item in difference.advice if not item.is_rollback_only)
+    if not difference.harm_reason and (reason := replace(difference, advice=advice).operator_reason):
+        yield Finding(MANUAL_STEPS_CODE, f"the upgrade needs manual steps: {reason}")
 
 
 @check("Deleted CRDs have no objects", reads=_list_crd_deletion_queries, applies=_index_crd_deletions)
@@ -99,7 +149,7 @@ def check_deleted_crds(installation: Installation, cluster: Snapshot) -> Iterato
 
 
 def _find_deployed_servers(installation: Installation) -> KubernetesObject | None:
-    return find_workload(installation.existing.objects, "StatefulSet", "server") if installation.existing else None
+    return find_workload(installation.deployed_objects, "StatefulSet", "server")
 
 
 def _find_live_servers(installation: Installation, cluster: Snapshot) -> KubernetesObject | None:
@@ -122,12 +172,13 @@ def check_server_health(installation: Installation, cluster: Snapshot) -> Iterat
     if ready < replicas:
         selector = ",".join(f"{key}={value}" for key, value in get_map(live["spec"]["selector"], "matchLabels").items())
         describe = f"{cluster.kubectl} describe pods --namespace {installation.namespace} --selector {selector}"
+        advice = "repair the servers first" if risk else "unless this upgrade is the repair, repair the servers first"
         # without a ready server there is no quorum to lose, and the upgrade may be the repair
         yield Location().report(
             "servers-unhealthy",
             f"{ready} of {replicas} servers are ready{risk}",
             is_certain=bool(risk),
-            hint=suggest_command(describe, "repair the servers first. To see what is wrong, run "),
+            hint=suggest_command(describe, f"{advice}. To see what is wrong, run "),
         )
     elif updated < replicas and restarts_servers:
         partition = get_map(get_map(live["spec"], "updateStrategy"), "rollingUpdate").get("partition")
@@ -148,7 +199,7 @@ def check_server_health(installation: Installation, cluster: Snapshot) -> Iterat
 )
 def check_running_version(installation: Installation, cluster: Snapshot) -> Iterator[Finding]:
     """Check the upgrade path from each image that server pods run but the release's manifest does not show."""
-    old = read_servers(installation.existing.objects if installation.existing else ())
+    old = read_servers(installation.deployed_objects)
     new, live = read_servers(installation.objects), _find_live_servers(installation, cluster)
     if old is None or new is None or live is None:
         return

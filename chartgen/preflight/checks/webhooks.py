@@ -8,9 +8,10 @@ from chartgen.findings.hints import suggest_command
 from chartgen.kubernetes.accessors import get_map
 from chartgen.kubernetes.pod_template import find_pod_template_path
 from chartgen.kubernetes.selectors import matches_label_selector
+from chartgen.preflight import owners
 from chartgen.preflight.checklist import check
 from chartgen.preflight.installation import Installation
-from chartgen.preflight.live_objects import HelmOwner, get_helm_owner, get_labels, is_pod_ready
+from chartgen.preflight.live_objects import get_labels, is_pod_ready
 from chartgen.preflight.snapshot import KubernetesObject, Query, Snapshot
 from chartgen.values import tree
 
@@ -27,37 +28,30 @@ def _has_injector(installation: Installation) -> bool:
     return any(map(_is_consul_injector, installation.list_objects(_MUTATING)))
 
 
-def find_other_consul_releases(installation: Installation, cluster: Snapshot) -> dict[HelmOwner | None, str]:
-    """Map the owner of each injector that would compete with the chart's to the name of its webhook configuration."""
+def list_other_injectors(installation: Installation, cluster: Snapshot) -> list[KubernetesObject]:
+    """Return the webhook configuration of each Consul injector that would compete with the chart's."""
     own_names = {data["metadata"]["name"] for data in installation.list_objects(_MUTATING)}
-    return {
-        owner: live["metadata"]["name"]
+    return [
+        live
         for live in (cluster.list_objects(_MUTATING) if _has_injector(installation) else ())
         if _is_consul_injector(live)
-        and (owner := get_helm_owner(live)) != HelmOwner(installation.release, installation.namespace)
+        and (owner := owners.get_helm_owner(live)) != installation.owner
         # without an owner, an object of the same name is a matter for `check_ownership`
         and (owner or live["metadata"]["name"] not in own_names)
-    }
+    ]
 
 
 @check("No other Consul release has an injector", applies=_has_injector)
 def check_other_injectors(installation: Installation, cluster: Snapshot) -> Iterator[Finding]:
     """Report a second injector. Both would inject the same pods, and both need the same CRDs."""
-    for owner, name in find_other_consul_releases(installation, cluster).items():
-        delete = f"{cluster.kubectl} delete mutatingwebhookconfiguration {name}"
-        upgrade = (
-            f"to upgrade that release, pass --release {owner.release} --namespace {owner.namespace}. " if owner else ""
-        )
-        yield installation.locate_value("connectInject.enabled").report(
-            "second-injector",
-            f"{owner or 'another installation'} already has a Consul injector, and a cluster can have only one",
-            hint=suggest_command(
-                delete,
-                f"{upgrade}If that installation no longer exists, run "
-                if owner
-                else "if that installation no longer exists, run ",
-            ),
-        )
+    for live in list_other_injectors(installation, cluster):
+        if manager := owners.find_active_manager(live, cluster, installation.owner):
+            hint = f"{owners.suggest_alternative(live)}. To install beside it, set connectInject.enabled: false"
+        else:
+            delete = f"{cluster.kubectl} delete mutatingwebhookconfiguration {live['metadata']['name']}"
+            hint = suggest_command(delete, "no installed Helm release owns it. If nothing uses it, run ")
+        message = f"{manager or 'another installation'} already has a Consul injector, and a cluster can have only one"
+        yield installation.locate_value("connectInject.enabled").report("second-injector", message, hint=hint)
 
 
 @check("No webhook without a backend blocks pods", reads=lambda _: [Query(_VALIDATING)])
@@ -65,7 +59,7 @@ def check_webhook_backends(installation: Installation, cluster: Snapshot) -> Ite
     """Report a webhook that rejects pods because nothing answers it: a Consul injector, or any that sees the chart's."""
     for kind in (_MUTATING, _VALIDATING):
         # Helm is about to replace or remove these
-        own = [*installation.objects, *(installation.existing.objects if installation.existing else ())]
+        own = [*installation.objects, *installation.deployed_objects]
         own_names = {data["metadata"]["name"] for data in own if data["kind"] == kind}
         for live in cluster.list_objects(kind):
             name = live["metadata"]["name"]

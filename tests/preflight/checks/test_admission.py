@@ -3,7 +3,7 @@
 import pytest
 
 from chartgen.preflight.checks.limit_ranges import check_limit_ranges
-from chartgen.preflight.checks.pod_security import check_mesh_namespaces, check_pod_security
+from chartgen.preflight.checks.pod_security import check_mesh_namespaces, check_pod_security, check_test_pods
 from chartgen.preflight.checks.quotas import check_quotas
 from chartgen.preflight.checks.service_addresses import check_cluster_ips, check_node_ports
 from tests.support.preflight import make_installation, make_release, run_check
@@ -124,3 +124,8 @@ def test_service_keeps_its_own_node_port():
 def test_cluster_ip_is_not_checked_if_the_ranges_are_forbidden():
     values = "dns: {clusterIP: 10.0.0.53}"
     assert run_check(check_cluster_ips, values, forbidden=["ServiceCIDR"]).status == "not checked"
+
+
+@pytest.mark.parametrize(("level", "status"), [("restricted", "warning"), ("baseline", "passed")])
+def test_pod_of_helm_test_is_checked(level: str, status: str) -> None:
+    assert run_check(check_test_pods, "{}", [make_namespace("consul", level)]).status == status

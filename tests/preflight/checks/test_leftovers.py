@@ -4,7 +4,7 @@ import pytest
 
 from chartgen.preflight.checks import leftovers
 from tests.support.paths import ROOT
-from tests.support.preflight import make_installation, make_release, run_check
+from tests.support.preflight import make_installation, make_object, make_release, run_check
 from tests.support.storage import CLAIMS, make_claim, make_class, make_secret, make_volume
 
 PLAIN = "global: {name: consul}"
@@ -76,3 +76,10 @@ def test_secondary_datacenter_has_no_bootstrap_token():
 def test_unreadable_pvcs_never_lead_to_deleting_a_token():
     outcome = run_check(leftovers.check_acl_tokens, ACLS, [TOKEN], forbidden=["PersistentVolumeClaim"])
     assert (outcome.status, outcome.findings) == ("not checked", ())
+
+
+def test_leftover_data_includes_the_pvcs_of_surplus_servers() -> None:
+    names = [f"data-consul-consul-consul-server-{ordinal}" for ordinal in range(5)]
+    claims = [make_object("PersistentVolumeClaim", name, "consul", status={"phase": "Bound"}) for name in names]
+    (finding,) = run_check(leftovers.check_leftover_data, "server: {replicas: 3}", claims).findings
+    assert " ".join(names) in finding.hint.command and "up to 5" in finding.hint

@@ -127,3 +127,14 @@ def test_nftables_needs_a_recent_kernel(kernels, status):
     nodes = [make_node(kernel, kernel=kernel) for kernel in kernels]
     assert run_check(check_kernel_versions, make_installation(consul="2.1"), nodes).status == status
     assert run_check(check_kernel_versions, make_installation(consul="2.0"), nodes) is None
+
+
+def test_pending_pods_are_checked_although_their_template_is_unchanged() -> None:
+    installation = make_installation(THREE, existing=make_release(THREE))
+    metadata = installation.list_objects("StatefulSet")[0]["spec"]["template"]["metadata"]
+    pods = [make_object("Pod", f"server-{n}", "consul", metadata=metadata, spec={"containers": []}) for n in range(3)]
+    nodes = [
+        make_object("Node", f"node-{n}", spec={"taints": [{"key": "x", "effect": "NoSchedule"}]}) for n in range(3)
+    ]
+    (finding,) = run_check(check_scheduling, installation, [*pods, *nodes]).findings
+    assert finding.code == "no-eligible-node" and finding.hint.startswith("add 3 nodes")

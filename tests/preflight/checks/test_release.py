@@ -1,11 +1,11 @@
-"""Checks of the Helm release's state, the ownership of objects, and permissions."""
+"""Checks of the Helm release's state and of permissions."""
 
 import pytest
 
 from chartgen.preflight.checks import release
 from chartgen.preflight.installation import HelmRelease
 from chartgen.preflight.snapshot import Permission
-from tests.support.preflight import make_helm_metadata, make_installation, make_object, make_release, run_check
+from tests.support.preflight import make_installation, make_object, make_release, run_check
 
 
 @pytest.mark.parametrize(
@@ -32,39 +32,6 @@ def test_release_name_must_be_free_and_short() -> None:
     for installation in (make_installation(existing=other), make_installation(release="x" * 50)):
         (finding,) = run_check(release.check_release_state, installation).findings
         assert finding.code == "release-name-unusable"
-
-
-@pytest.mark.parametrize(
-    ("metadata", "status"),
-    [
-        (None, "failed"),
-        (make_helm_metadata("consul", "elsewhere"), "failed"),
-        ({"annotations": make_helm_metadata()["annotations"]}, "failed"),
-        (make_helm_metadata(), "passed"),
-    ],
-)
-def test_existing_object_must_belong_to_the_release(metadata: dict | None, status: str) -> None:
-    live = make_object("Service", "consul-consul-dns", "consul", metadata=metadata)
-    assert run_check(release.check_ownership, "{}", [live]).status == status
-
-
-def test_hooks_and_deployed_objects_need_no_owner() -> None:
-    hook = make_object("Job", "consul-consul-gateway-resources", "consul")
-    assert hook["metadata"]["name"] in [job["metadata"]["name"] for job in make_installation().list_objects("Job")]
-    assert run_check(release.check_ownership, "{}", [hook]).status == "passed"
-    live = make_object("Service", "consul-consul-dns", "consul")
-    assert run_check(release.check_ownership, make_installation(existing=make_release()), [live]).status == "passed"
-
-
-def test_foreign_gateway_api_crds_are_added_to_the_existing_ones() -> None:
-    gateways, routes = "gateways.gateway.networking.k8s.io", "httproutes.gateway.networking.k8s.io"
-    live = [make_object("CustomResourceDefinition", name) for name in (gateways, routes)]
-    (finding,) = run_check(release.check_ownership, f"global: {{crds: {{existing: {gateways}}}}}", live).findings
-    assert finding.hint == f"set global.crds.existing: {gateways} {routes}"
-    assert (
-        run_check(release.check_ownership, f"global: {{crds: {{existing: {gateways} {routes}}}}}", live).status
-        == "passed"
-    )
 
 
 def test_missing_permission_is_an_error_unless_the_user_is_read_only() -> None:

@@ -34,10 +34,29 @@ def make_servers(ready: int = 3, updated: int = 3) -> dict[str, Any]:
 
 
 def test_harmful_upgrade_is_located_at_its_value() -> None:
-    installation = plan_upgrade(RUNNING, RUNNING.replace("3}", "3, storage: 20Gi}"))
-    (finding,) = run_check(upgrade.check_upgrade_impact, installation).findings
+    installation = plan_upgrade(RUNNING, RUNNING.replace("3}", "5, storage: 20Gi}"))
+    (finding,) = run_check(upgrade.check_upgrade_impact, installation, [make_servers()]).findings
     assert (finding.code, finding.path, finding.spans[0].line) == ("upgrade-unsafe", ("server", "storage"), 2)
     assert run_check(upgrade.check_upgrade_impact, plan_upgrade(RUNNING, RESTARTING)).status == "passed"
+
+
+@pytest.mark.parametrize("change", ["storageClass: fast", "storage: 20Gi"])
+def test_immutable_change_is_accepted_after_the_statefulset_was_deleted(change: str) -> None:
+    check, installation = upgrade.check_upgrade_impact, plan_upgrade(RUNNING, RUNNING.replace("3}", f"3, {change}}}"))
+    assert run_check(check, installation, [make_servers()]).status == "failed"
+    assert run_check(check, installation, forbidden=["StatefulSet"]).status == "failed"
+    assert run_check(check, installation).status == "passed"
+
+
+def test_servers_without_data_get_no_migration_steps() -> None:
+    installation = plan_upgrade(RUNNING, RUNNING.replace("3}", "3, storageClass: fast}"))
+    (finding,) = run_check(upgrade.check_upgrade_impact, installation, [make_servers()]).findings
+    assert finding.message.endswith("hold no data yet")
+
+
+def test_removing_two_servers_at_once_is_an_error() -> None:
+    installation = plan_upgrade(RUNNING.replace("3", "5"), RUNNING)
+    assert run_check(upgrade.check_upgrade_impact, installation, [make_servers()]).status == "failed"
 
 
 def test_deleting_a_crd_is_an_error_only_if_objects_are_lost() -> None:
