@@ -15,7 +15,7 @@ from chartgen.cli.exit_codes import get_exit_code
 from chartgen.cli.output import Output
 from chartgen.preflight import fleet
 from chartgen.preflight.candidate import Candidate, load_built_chart
-from chartgen.preflight.kubectl import Kubectl
+from chartgen.preflight.cluster.kubectl import Kubectl
 from chartgen.preflight.next_commands import BuildCommand, list_next_commands
 from chartgen.preflight.run import run_preflight
 from chartgen.project import FILE, BuildFile

@@ -10,8 +10,8 @@ from chartgen.diff.difference import serialize_diff
 from chartgen.diff.text import format_diff
 from chartgen.findings import Finding
 from chartgen.preflight.checks.upgrade import MANUAL_STEPS_CODE
+from chartgen.preflight.cluster.kubectl import Connection
 from chartgen.preflight.fleet import ChartPreflight
-from chartgen.preflight.kubectl import Connection
 from chartgen.preflight.run import PreflightResult
 from chartgen.report.terminal import make_painter
 from chartgen.report.text import format_severity_counts

@@ -1,5 +1,9 @@
-"""Predict whether a chart will install on a cluster.
+"""Predict whether a chart will install on a cluster. Start reading at `run.run_preflight`.
 
-`reader` turns a cluster into a `Snapshot`. The modules in `checks` are pure functions of that snapshot and of the
-`Installation`, which describes what Helm will apply.
+- `candidate` compiles the input, and `installation` describes what Helm will apply.
+- `queries` decides what to read, and `cluster/` reads it into a `Snapshot`.
+- `checks/` has the checks: pure functions of the installation and the snapshot, which `checklist` runs.
+- `pods/`, `secrets/` and `storage/` predict for those checks what Kubernetes and Consul will do.
+- `helm_command` and `next_commands` plan the commands that a preflight ends with.
+- `fleet` runs a preflight for each chart of `chartgen.yaml`.
 """

@@ -17,7 +17,7 @@ from chartgen.diff.state import ReleaseState
 from chartgen.findings import Finding, KeyPath, Rejected, format_path
 from chartgen.kubernetes.accessors import get_map
 from chartgen.manifests import api_validation
-from chartgen.preflight.installation import HelmRelease
+from chartgen.preflight.cluster.helm_storage import HelmRelease
 from chartgen.schema import consul_versions
 from chartgen.secrets.findings import redact_findings
 from chartgen.target import Target, TargetCandidate, TargetOrigin, resolve_target

@@ -4,8 +4,8 @@ from collections.abc import Callable, Iterable
 from typing import Literal, NamedTuple, TypeAlias
 
 from chartgen.findings import Finding, has_errors
+from chartgen.preflight.cluster.snapshot import NotReadError, Permission, Query, Snapshot
 from chartgen.preflight.installation import Installation
-from chartgen.preflight.snapshot import NotReadError, Permission, Query, Snapshot
 
 CheckFunction: TypeAlias = Callable[[Installation, Snapshot], Iterable[Finding]]
 RequestLister: TypeAlias = Callable[[Installation], Iterable[Query | Permission]]

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from chartgen.compiler.selection import Selection
 from chartgen.findings import Finding, Rejected
 from chartgen.preflight.candidate import Candidate
-from chartgen.preflight.kubectl import Kubectl
+from chartgen.preflight.cluster.kubectl import Kubectl
 from chartgen.preflight.next_commands import BuildCommand, list_next_commands
 from chartgen.preflight.run import PreflightResult, run_preflight
 from chartgen.project.build import Build, ProjectCharts

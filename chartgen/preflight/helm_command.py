@@ -8,9 +8,10 @@ from typing import Literal, NamedTuple
 from chartgen.findings import KeyPath
 from chartgen.preflight.candidate import Candidate
 from chartgen.preflight.checks.ownership import list_field_conflicts
-from chartgen.preflight.installation import HelmRelease, Installation
-from chartgen.preflight.kubectl import Kubectl
-from chartgen.preflight.snapshot import Query, Snapshot
+from chartgen.preflight.cluster.helm_storage import HelmRelease
+from chartgen.preflight.cluster.kubectl import Kubectl
+from chartgen.preflight.cluster.snapshot import Query, Snapshot
+from chartgen.preflight.installation import Installation
 from chartgen.secrets.redact import redact_data
 from chartgen.values import merge_sources, tree
 

@@ -12,31 +12,12 @@ from chartgen.diff.difference import UpgradeDiff
 from chartgen.findings import Finding, KeyPath, Span
 from chartgen.impact.object_diff import get_identity
 from chartgen.manifests import origin
-from chartgen.preflight.snapshot import HelmOwner, KubernetesObject, NotReadError, Query, Unreadable, get_kind
+from chartgen.preflight.cluster.helm_storage import HelmRelease
+from chartgen.preflight.cluster.snapshot import HelmOwner, KubernetesObject, NotReadError, Query, Unreadable, get_kind
 from chartgen.render.document import ELSE, Document, get_install_order
 from chartgen.schema import names
 from chartgen.schema.facts import Facts
 from chartgen.values import MergedValues, tree
-
-
-class HelmRelease(NamedTuple):
-    """A Helm release that exists in the cluster."""
-
-    # the number and status of the last revision, such as `deployed`, `failed` or `pending-upgrade`
-    revision: int = 1
-    status: str = "deployed"
-    # the remaining fields describe the deployed revision, or the last revision if none is deployed
-    chart_yaml: Mapping[str, Any] = {}
-    # the objects, without hooks
-    objects: tuple[KubernetesObject, ...] = ()
-    # the values that the user passed to Helm
-    values: Mapping[str, Any] = {}
-    # the values.yaml of the chart
-    chart_values: Mapping[str, Any] = {}
-    # None if no revision has succeeded
-    deployed_revision: int | None = 1
-    # true if Helm 4 installed the release; an upgrade keeps the apply method
-    uses_server_side_apply: bool = False
 
 
 class Location(NamedTuple):

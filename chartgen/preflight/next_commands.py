@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from chartgen.findings import has_errors
-from chartgen.preflight.kubectl import Kubectl
+from chartgen.preflight.cluster.kubectl import Kubectl
 from chartgen.preflight.run import PreflightResult
 from chartgen.publishing.version import AUTO, choose_version
 from chartgen.target import TargetOrigin

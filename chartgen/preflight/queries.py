@@ -4,8 +4,9 @@ from collections.abc import Iterable, Iterator
 from contextlib import suppress
 
 from chartgen.preflight.checklist import Check
+from chartgen.preflight.cluster.snapshot import NotReadError, Permission, Query
+from chartgen.preflight.cluster.suppliers import AUTOSCALER_STATUS
 from chartgen.preflight.installation import Installation
-from chartgen.preflight.snapshot import NotReadError, Permission, Query
 
 # listed in the whole cluster; Secrets and ConfigMaps are only ever read by name
 CLUSTER_WIDE_KINDS = (
@@ -14,8 +15,6 @@ CLUSTER_WIDE_KINDS = (
 )  # fmt: skip
 # listed in each namespace that the chart creates objects in
 NAMESPACED_KINDS = ("PersistentVolumeClaim", "ResourceQuota", "LimitRange", "StatefulSet")
-# the Cluster Autoscaler publishes its status here, even if it runs outside the cluster
-AUTOSCALER_STATUS = Query("ConfigMap", "kube-system", "cluster-autoscaler-status")
 
 
 def list_common_queries(installation: Installation) -> Iterator[Query]:

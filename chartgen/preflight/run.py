@@ -8,16 +8,18 @@ from chartgen.compiler import pipeline
 from chartgen.compiler.selection import create_selector
 from chartgen.diff.difference import UpgradeDiff
 from chartgen.findings import Finding, Rejected
-from chartgen.preflight import checklist, checks, helm_storage, queries
+from chartgen.preflight import checklist, checks, queries
 from chartgen.preflight.candidate import Candidate
 from chartgen.preflight.checklist import CheckOutcome
 from chartgen.preflight.checks.ownership import list_other_releases
 from chartgen.preflight.checks.upgrade import MANUAL_STEPS_CODE, refine_difference
+from chartgen.preflight.cluster import helm_storage
+from chartgen.preflight.cluster.helm_storage import HelmRelease
+from chartgen.preflight.cluster.kubectl import Connection, Kubectl
+from chartgen.preflight.cluster.reader import ClusterReader, connect_to_cluster
+from chartgen.preflight.cluster.snapshot import Snapshot, Unreadable
 from chartgen.preflight.helm_command import HelmCommand, plan_helm_command
-from chartgen.preflight.installation import HelmRelease, Installation, plan_installation
-from chartgen.preflight.kubectl import Connection, Kubectl
-from chartgen.preflight.reader import ClusterReader, connect_to_cluster
-from chartgen.preflight.snapshot import Snapshot, Unreadable
+from chartgen.preflight.installation import Installation, plan_installation
 from chartgen.publishing.next_step import PROPOSED_NAME
 from chartgen.secrets.findings import redact_findings
 from chartgen.target import Target, TargetCandidate, TargetOrigin
@@ -52,7 +54,7 @@ def run_preflight(
 ) -> PreflightResult:
     """Check a candidate against a cluster. Raise `Rejected` if the values are invalid or the cluster is unreachable."""
     target = _resolve_target(candidate)
-    cluster_reader = _connect_for(candidate, kubectl, on_connect)
+    cluster_reader = _connect(candidate, kubectl, on_connect)
     stored = helm_storage.read_helm_release(cluster_reader.kubectl, target.release, target.namespace)
     # `helm uninstall --keep-history` leaves a record, but no objects
     has_history = isinstance(stored, HelmRelease) and stored.status == "uninstalled"
@@ -85,7 +87,7 @@ def run_preflight(
     findings = [
         *checked.findings,
         *(finding for _, outcome in outcomes for finding in outcome.findings),
-        *filter(is_selected, _report_obstacles(outcomes, installation)),
+        *filter(is_selected, _report_unfinished_checks(outcomes, installation)),
     ]
     helm_command = None
     if not isinstance(stored, Unreadable):
@@ -103,7 +105,7 @@ def run_preflight(
     )
 
 
-def _connect_for(candidate: Candidate, kubectl: Kubectl, on_connect: Callable[[Connection], object]) -> ClusterReader:
+def _connect(candidate: Candidate, kubectl: Kubectl, on_connect: Callable[[Connection], object]) -> ClusterReader:
     """Connect to the cluster. If that fails, raise `Rejected` with any errors in the values too."""
     if candidate.loaded.findings:
         # unreadable values need no cluster to be reported
@@ -138,7 +140,7 @@ def _run_checklist(
     return outcomes
 
 
-def _report_obstacles(outcomes: list[tuple[str, CheckOutcome]], installation: Installation) -> list[Finding]:
+def _report_unfinished_checks(outcomes: list[tuple[str, CheckOutcome]], installation: Installation) -> list[Finding]:
     """Report the checks that could not finish, so that every report format and --fail-on sees them."""
     titles: dict[str, list[str]] = {}
     for _, outcome in outcomes:

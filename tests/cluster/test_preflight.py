@@ -15,9 +15,10 @@ import pytest
 import yaml12
 
 import chartgen
-from chartgen.preflight import checks, queries, reader
-from chartgen.preflight.kubectl import Kubectl
-from chartgen.preflight.snapshot import Unreadable
+from chartgen.preflight import checks, queries
+from chartgen.preflight.cluster import reader
+from chartgen.preflight.cluster.kubectl import Kubectl
+from chartgen.preflight.cluster.snapshot import Unreadable
 from tests.cluster import programs
 from tests.cluster.api import APPLY, MERGE
 from tests.cluster.helm import HelmFailed

@@ -1,9 +1,9 @@
 """A check never passes on data that could not be read, and its findings point to values."""
 
 from chartgen.findings import Finding
-from chartgen.preflight import suppliers
 from chartgen.preflight.checklist import check
-from chartgen.preflight.snapshot import Query, Unreadable
+from chartgen.preflight.cluster import suppliers
+from chartgen.preflight.cluster.snapshot import Query, Unreadable
 from tests.support.preflight import make_installation, make_object, make_snapshot, run_check
 
 

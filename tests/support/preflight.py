@@ -15,9 +15,10 @@ from chartgen.compiler.options import Options
 from chartgen.preflight import checklist, queries
 from chartgen.preflight.checklist import Check, CheckOutcome
 from chartgen.preflight.checks.ownership import list_other_releases
-from chartgen.preflight.installation import HelmRelease, Installation, plan_installation
-from chartgen.preflight.snapshot import Permission, Query, Snapshot, Unreadable, get_kind, is_selected
-from chartgen.preflight.trimming import trim_object
+from chartgen.preflight.cluster.helm_storage import HelmRelease
+from chartgen.preflight.cluster.snapshot import Permission, Query, Snapshot, Unreadable, get_kind, is_selected
+from chartgen.preflight.cluster.trimming import trim_object
+from chartgen.preflight.installation import Installation, plan_installation
 from chartgen.values import source
 from chartgen.values.inputs import LoadedValues
 

@@ -75,7 +75,11 @@ class Requirements(NamedTuple):
     @property
     def requests(self) -> Resources:
         """The total requests of the long-running pods, excluding DaemonSets."""
-        counted = [(each.pods, each.requests) for each in self.workloads if each.pods and each.is_long_running]
+        counted = [
+            (workload.pods, workload.requests)
+            for workload in self.workloads
+            if workload.pods and workload.is_long_running
+        ]
         return Resources(
             sum(pods * requests.cpu for pods, requests in counted),
             sum(pods * requests.memory for pods, requests in counted),

@@ -7,20 +7,20 @@ from chartgen.chart.requirements import RequiredKey, secrets
 from chartgen.findings import Finding
 from chartgen.findings.hints import suggest_command
 from chartgen.preflight.checklist import check
+from chartgen.preflight.cluster.snapshot import Snapshot
 from chartgen.preflight.installation import Installation
-from chartgen.preflight.secret_data import (
+from chartgen.preflight.secrets.secret_data import (
     SecretEntry,
     find_generated_secret,
-    get_live_object,
-    list_entries,
+    get_live_secret,
+    list_secret_entries,
     list_secret_queries,
 )
-from chartgen.preflight.server_data import find_server_volume
-from chartgen.preflight.snapshot import Snapshot
+from chartgen.preflight.storage.server_data import find_server_volume
 
 # the checks import this module only when they have a certificate, because `cryptography` is slow to load
 if TYPE_CHECKING:
-    from chartgen.preflight.certificate_problems import Problem
+    from chartgen.preflight.secrets.certificate_problems import CertificateProblem
 
 _NEW_CA_NOTICE = "The Job will generate a new CA, and running mesh pods must then be restarted"
 
@@ -32,13 +32,17 @@ def _find_generated_ca(installation: Installation) -> list[SecretEntry]:
     return [SecretEntry(secret, RequiredKey(key)) for key, secret in found.items() if secret is not None]
 
 
-@check("CA is valid", reads=list_secret_queries, applies=lambda each: list_entries(each, secrets.CA_CERTIFICATE))
+@check(
+    "CA is valid",
+    reads=list_secret_queries,
+    applies=lambda installation: list_secret_entries(installation, secrets.CA_CERTIFICATE),
+)
 def check_ca(installation: Installation, cluster: Snapshot) -> Iterator[Finding]:
     """Validate the user's CA certificate, and its key if a pod signs with it."""
-    certificate = list_entries(installation, secrets.CA_CERTIFICATE)[0]
-    key = next(iter(list_entries(installation, secrets.CA_KEY)), None)
+    certificate = list_secret_entries(installation, secrets.CA_CERTIFICATE)[0]
+    key = next(iter(list_secret_entries(installation, secrets.CA_KEY)), None)
     if (content := certificate.read(cluster)) is not None:
-        from chartgen.preflight.certificate_problems import find_ca_problems
+        from chartgen.preflight.secrets.certificate_problems import find_ca_problems
 
         problems = find_ca_problems(content, key.read(cluster) if key else None, cluster.time, is_signer=bool(key))
         for problem in problems:
@@ -48,17 +52,17 @@ def check_ca(installation: Installation, cluster: Snapshot) -> Iterator[Finding]
 @check(
     "Server certificate is valid",
     reads=list_secret_queries,
-    applies=lambda installation: list_entries(installation, secrets.SERVER_CERTIFICATE),
+    applies=lambda installation: list_secret_entries(installation, secrets.SERVER_CERTIFICATE),
 )
 def check_server_certificate(installation: Installation, cluster: Snapshot) -> Iterator[Finding]:
     """Validate the user's server certificate: its key, dates, names, usages and chain."""
-    certificate, key = list_entries(installation, secrets.SERVER_CERTIFICATE)
+    certificate, key = list_secret_entries(installation, secrets.SERVER_CERTIFICATE)
     content, key_content = certificate.read(cluster), key.read(cluster)
     if content is None or key_content is None:
         return
-    from chartgen.preflight.certificate_problems import find_server_problems
+    from chartgen.preflight.secrets.certificate_problems import find_server_problems
 
-    ca = next((entry.read(cluster) for entry in list_entries(installation, secrets.CA_CERTIFICATE)), None)
+    ca = next((entry.read(cluster) for entry in list_secret_entries(installation, secrets.CA_CERTIFICATE)), None)
     names = [*_list_verified_names(installation)]
     # servers present their certificate to each other as clients
     roles = ("server", "client") if installation.get_value("global.tls.verify") else ("server",)
@@ -70,7 +74,7 @@ def check_server_certificate(installation: Installation, cluster: Snapshot) -> I
 def check_generated_ca(installation: Installation, cluster: Snapshot) -> Iterator[Finding]:
     """Validate a CA that already exists under the generated names, because the Job will reuse it."""
     certificate, key = entries = _find_generated_ca(installation)
-    present = [entry.secret.name for entry in entries if get_live_object(entry.secret, cluster) is not None]
+    present = [entry.secret.name for entry in entries if get_live_secret(entry.secret, cluster) is not None]
     if not present:
         return
     location = installation.locate_value("global.tls.enabled")
@@ -83,7 +87,7 @@ def check_generated_ca(installation: Installation, cluster: Snapshot) -> Iterato
         message = f"Secret {present[0]} exists without {missing.secret.name}, so the certificate Job will fail"
         yield location.report("generated-ca-incomplete", message, hint=deletion)
         return
-    from chartgen.preflight.certificate_problems import find_ca_problems
+    from chartgen.preflight.secrets.certificate_problems import find_ca_problems
 
     content, key_content = certificate.read(cluster) or b"", key.read(cluster) or b""
     for problem in find_ca_problems(content, key_content, cluster.time, is_signer=True):
@@ -105,7 +109,7 @@ def check_generated_server_certificate(installation: Installation, cluster: Snap
     """Warn about the generated certificate. Each upgrade issues a new one, but servers load it only at startup."""
     secret = find_generated_secret(installation, "server-cert")
     if secret is not None and (content := SecretEntry(secret, RequiredKey("tls.crt")).read(cluster)):
-        from chartgen.preflight.certificate_problems import find_expiry
+        from chartgen.preflight.secrets.certificate_problems import find_expiry
 
         if expiry := find_expiry(content, cluster.time):
             verb = "expired" if expiry < cluster.time else "expires"
@@ -132,6 +136,8 @@ def _list_verified_names(installation: Installation) -> Iterator[str]:
         yield from (f"{volume.name}-{ordinal}.{server}" for ordinal in range(volume.claim_count))
 
 
-def _report_problem(problem: "Problem", entry: SecretEntry, installation: Installation, cluster: Snapshot) -> Finding:
+def _report_problem(
+    problem: "CertificateProblem", entry: SecretEntry, installation: Installation, cluster: Snapshot
+) -> Finding:
     hint = entry.suggest_replacement(cluster, problem.advice)
     return entry.locate(installation).report(problem.code, f"{entry} {problem.text}", hint=hint)

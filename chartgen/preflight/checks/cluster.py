@@ -7,9 +7,9 @@ from chartgen.findings.hints import remove, set_to, suggest_command
 from chartgen.kubernetes.kube_version import OLDEST_SUPPORTED, parse_kube_version
 from chartgen.kubernetes.pod_template import find_pod_template_path, get_pod_spec
 from chartgen.preflight.checklist import check
+from chartgen.preflight.cluster.live_objects import format_names
+from chartgen.preflight.cluster.snapshot import KubernetesObject, Query, Snapshot, format_kind
 from chartgen.preflight.installation import Installation
-from chartgen.preflight.live_objects import format_names
-from chartgen.preflight.snapshot import KubernetesObject, Query, Snapshot, format_kind
 from chartgen.schema import consul_versions
 
 # for each optional kind: the value that enables it, and what provides its API

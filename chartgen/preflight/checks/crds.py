@@ -6,8 +6,8 @@ from chartgen.findings import Finding
 from chartgen.findings.hints import suggest_command
 from chartgen.kubernetes.accessors import get_map
 from chartgen.preflight.checklist import check
+from chartgen.preflight.cluster.snapshot import KubernetesObject, Snapshot
 from chartgen.preflight.installation import Installation
-from chartgen.preflight.snapshot import KubernetesObject, Snapshot
 
 CRD = "CustomResourceDefinition"
 EXISTING_CRDS_KEY = "global.crds.existing"

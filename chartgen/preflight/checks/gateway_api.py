@@ -7,8 +7,8 @@ from chartgen.findings import Finding
 from chartgen.findings.hints import Hint, enable, set_to
 from chartgen.preflight.checklist import check
 from chartgen.preflight.checks.crds import CRD, EXISTING_CRDS_KEY
+from chartgen.preflight.cluster.snapshot import Query, Snapshot
 from chartgen.preflight.installation import Installation
-from chartgen.preflight.snapshot import Query, Snapshot
 
 _INSTALL_KEYS = ("connectInject.apiGateway.manageExternalCRDs", "global.installK8sNetworkingCRDs")
 _ALWAYS_WATCHED = ("gatewayclasses", "gateways", "httproutes", "referencegrants")

@@ -6,8 +6,8 @@ from collections.abc import Iterator
 from chartgen.findings import Finding
 from chartgen.kubernetes.accessors import get_map
 from chartgen.preflight.checklist import check
+from chartgen.preflight.cluster.snapshot import Snapshot
 from chartgen.preflight.installation import Installation
-from chartgen.preflight.snapshot import Snapshot
 from chartgen.schema import consul_versions
 
 _TRANSPARENT_PROXY = "connectInject.transparentProxy.defaultEnabled"

@@ -8,11 +8,16 @@ from chartgen.chart.requirements.text import join_words
 from chartgen.findings import Finding
 from chartgen.findings.hints import suggest_command
 from chartgen.preflight.checklist import check
+from chartgen.preflight.cluster.snapshot import Query, Snapshot
 from chartgen.preflight.installation import Installation
-from chartgen.preflight.secret_data import SecretEntry, find_generated_secret, get_live_object, list_secret_queries
-from chartgen.preflight.server_data import find_server_volume, list_bound_claims
-from chartgen.preflight.snapshot import Query, Snapshot
-from chartgen.preflight.volume_binding import predict_bindings
+from chartgen.preflight.secrets.secret_data import (
+    SecretEntry,
+    find_generated_secret,
+    get_live_secret,
+    list_secret_queries,
+)
+from chartgen.preflight.storage.server_data import find_server_volume, list_bound_claims
+from chartgen.preflight.storage.volume_binding import predict_bindings
 
 
 def _list_generated_tokens(installation: Installation) -> list[str]:
@@ -56,7 +61,7 @@ def check_leftover_data(installation: Installation, cluster: Snapshot) -> Iterat
             "leftover-data", message, hint=suggest_command(command, advice)
         )
     gossip_key = find_generated_secret(installation, "gossip-encryption-key")
-    if gossip_key is not None and live is None and get_live_object(gossip_key, cluster) is None:
+    if gossip_key is not None and live is None and get_live_secret(gossip_key, cluster) is None:
         message = f"the servers' data may hold an old gossip key, but the Job will generate a new {gossip_key.name}"
         advice = (
             "if the servers used gossip encryption, restore this Secret; agents with the new key could not join them"
@@ -82,7 +87,7 @@ def check_acl_tokens(installation: Installation, cluster: Snapshot) -> Iterator[
             hint = bootstrap.suggest_replacement(
                 cluster, "if the token is lost, `chartgen runbook recover-bootstrap-token` prints the steps"
             )
-            if get_live_object(bootstrap.secret, cluster) is None:
+            if get_live_secret(bootstrap.secret, cluster) is None:
                 command = (
                     f"{cluster.kubectl} create secret generic {bootstrap.secret.name} --namespace {volume.namespace}"
                 )

@@ -14,11 +14,11 @@ from chartgen.kubernetes.resources import (
     round_amount_up,
     sum_pod_amounts,
 )
-from chartgen.preflight import rollouts
 from chartgen.preflight.checklist import check
+from chartgen.preflight.cluster.snapshot import Snapshot
 from chartgen.preflight.installation import Installation, Location
-from chartgen.preflight.rollouts import Rollout
-from chartgen.preflight.snapshot import Snapshot
+from chartgen.preflight.pods import rollouts
+from chartgen.preflight.pods.rollouts import Rollout
 from chartgen.values import tree
 
 _CODE = "limit-range-violated"
@@ -40,8 +40,8 @@ def check_limit_ranges(installation: Installation, cluster: Snapshot) -> Iterato
 
 def _check_workload(installation: Installation, cluster: Snapshot, rollout: Rollout) -> Iterator[Finding]:
     namespace = rollout.workload.namespace
-    container_limits = [*rollouts.list_limits(cluster, namespace, "Container")]
-    pod_limits = [*rollouts.list_limits(cluster, namespace, "Pod")]
+    container_limits = [*rollouts.list_limit_ranges(cluster, namespace, "Container")]
+    pod_limits = [*rollouts.list_limit_ranges(cluster, namespace, "Pod")]
     violations: list[_Violation] = []
     for container in rollout.containers:
         requests, limits = (parse_amounts(container["resources"][bound]) for bound in ("requests", "limits"))
@@ -57,11 +57,13 @@ def _check_workload(installation: Installation, cluster: Snapshot, rollout: Roll
     if not violations:
         return
     names = ", ".join(dict.fromkeys(name for name, _ in (*container_limits, *pod_limits)))
-    message = f"LimitRange {names} will reject the pods of {rollout}: {'; '.join(each.text for each in violations[:3])}"
-    resources = [*dict.fromkeys(each.resource for each in violations)]
-    hint = _suggest_resources(installation, rollout, resources, [each for _, each in (*container_limits, *pod_limits)])
+    message = f"LimitRange {names} will reject the pods of {rollout}: {'; '.join(violation.text for violation in violations[:3])}"
+    resources = [*dict.fromkeys(violation.resource for violation in violations)]
+    hint = _suggest_resources(
+        installation, rollout, resources, [bounds for _, bounds in (*container_limits, *pod_limits)]
+    )
     # Kubernetes does not define which of several defaults applies
-    is_ambiguous = len({str(each["default"]) for _, each in container_limits if each.get("default")}) > 1
+    is_ambiguous = len({str(bounds["default"]) for _, bounds in container_limits if bounds.get("default")}) > 1
     location = rollout.locate(installation, ("containers", 0, "resources"))
     yield location.report(_CODE, message, is_certain=rollout.creates_pods and not is_ambiguous, hint=hint)
 
@@ -117,7 +119,7 @@ def _check_volumes(installation: Installation, cluster: Snapshot) -> Iterator[Fi
         if all(cluster.get_object("PersistentVolumeClaim", name, volume.namespace) for name in volume.claims):
             continue
         size = parse_amount(volume.size)
-        for name, bounds in rollouts.list_limits(cluster, volume.namespace, "PersistentVolumeClaim"):
+        for name, bounds in rollouts.list_limit_ranges(cluster, volume.namespace, "PersistentVolumeClaim"):
             for field, word, sign in (("min", "minimum", -1), ("max", "maximum", 1)):
                 bound = tree.get_value(bounds, (field, "storage"))
                 if bound is None or (size - parse_amount(bound)) * sign <= 0:

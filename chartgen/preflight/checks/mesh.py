@@ -13,9 +13,9 @@ from chartgen.mesh.objects import CONSUL_GROUP, MeshObject, ObjectSet
 from chartgen.mesh.runner import check_objects
 from chartgen.preflight.checklist import check
 from chartgen.preflight.checks.crds import CRD
+from chartgen.preflight.cluster.live_objects import format_names
+from chartgen.preflight.cluster.snapshot import Query, Snapshot
 from chartgen.preflight.installation import Installation
-from chartgen.preflight.live_objects import format_names
-from chartgen.preflight.snapshot import Query, Snapshot
 from chartgen.schema import consul_versions
 from chartgen.secrets.findings import redact_findings
 from chartgen.values.merging import apply_defaults
@@ -118,7 +118,9 @@ def _report_new_findings(installation: Installation, objects: Iterable[MeshObjec
         if others := entries[_MAX_FINDINGS_PER_CODE:]:
             names = format_names(_format_name(object_) for object_, _ in others)
             code, weight = others[0][1].code, others[0][1].weight
-            yield Finding(code, f"after the upgrade, the same applies to {names}", weight, hint="correct them likewise")
+            yield Finding(
+                code, f"after the upgrade, {names} will have the same problem", weight, hint="apply the same fix"
+            )
 
 
 def _format_name(object_: MeshObject) -> str:

@@ -7,13 +7,20 @@ from collections.abc import Iterator, Sequence
 from chartgen.findings import Finding
 from chartgen.kubernetes.accessors import get_map, iter_list_items
 from chartgen.kubernetes.resources import Amounts, format_amount
-from chartgen.preflight import node_findings, rollouts, suppliers
 from chartgen.preflight.checklist import check
+from chartgen.preflight.cluster import suppliers
+from chartgen.preflight.cluster.snapshot import KubernetesObject, Query, Snapshot
 from chartgen.preflight.installation import Installation, Location
-from chartgen.preflight.node_matching import MISMATCHES, Obstacle, find_mismatch
-from chartgen.preflight.rollouts import Rollout
-from chartgen.preflight.scheduling import Placement, Pod, Scheduler, summarize_live_pod, summarize_planned_pod
-from chartgen.preflight.snapshot import KubernetesObject, Query, Snapshot
+from chartgen.preflight.pods import node_findings, rollouts
+from chartgen.preflight.pods.node_matching import MISMATCHES, Obstacle, find_mismatch
+from chartgen.preflight.pods.rollouts import Rollout
+from chartgen.preflight.pods.scheduling import (
+    Placement,
+    PodSummary,
+    Scheduler,
+    summarize_live_pod,
+    summarize_planned_pod,
+)
 
 
 @check("Pods fit on the nodes")
@@ -22,7 +29,7 @@ def check_scheduling(installation: Installation, cluster: Snapshot) -> Iterator[
     nodes = {node["metadata"]["name"]: node for node in cluster.list_objects("Node")}
     planned = rollouts.plan_rollouts(installation, cluster)
     scheduled = [rollout for rollout in planned if rollout.needs_nodes and _uses_default_scheduler(rollout)]
-    reporter = node_findings.Reporter(installation, cluster, suppliers.find_node_autoscaler(cluster))
+    reporter = node_findings.NodeReporter(installation, cluster, suppliers.find_node_autoscaler(cluster))
     # workloads that all nodes exclude for the same reasons share a finding
     excluded: dict[tuple[Obstacle, ...], list[Rollout]] = defaultdict(list)
     for rollout in [*scheduled]:
@@ -50,18 +57,18 @@ def _uses_default_scheduler(rollout: Rollout) -> bool:
     return rollout.spec.get("schedulerName") in (None, "default-scheduler") and not rollout.spec.get("nodeName")
 
 
-def _list_staying_pods(installation: Installation, cluster: Snapshot, planned: Sequence[Rollout]) -> list[Pod]:
+def _list_staying_pods(installation: Installation, cluster: Snapshot, planned: Sequence[Rollout]) -> list[PodSummary]:
     """Return the pods that will certainly keep their nodes."""
-    departing = {_get_name(pod) for pod in rollouts.list_departing_pods(installation, cluster, planned)}
+    departing = {_get_pod_identity(pod) for pod in rollouts.list_departing_pods(installation, cluster, planned)}
     pods = cluster.list_objects("Pod") if cluster.can_read(Query("Pod")) else ()
-    return [summarize_live_pod(pod) for pod in pods if _is_permanent(pod) and _get_name(pod) not in departing]
+    return [summarize_live_pod(pod) for pod in pods if _stays_on_node(pod) and _get_pod_identity(pod) not in departing]
 
 
-def _get_name(pod: KubernetesObject) -> tuple[str, str]:
+def _get_pod_identity(pod: KubernetesObject) -> tuple[str, str]:
     return pod["metadata"]["namespace"], pod["metadata"]["name"]
 
 
-def _is_permanent(pod: KubernetesObject) -> bool:
+def _stays_on_node(pod: KubernetesObject) -> bool:
     """Return whether a pod is on a node and is not expected to leave it."""
     is_job = any(owner.get("kind") == "Job" for _, owner in iter_list_items(pod, "metadata", "ownerReferences"))
     is_leaving = is_job or "deletionTimestamp" in pod["metadata"] or not rollouts.is_active(pod)
@@ -69,7 +76,7 @@ def _is_permanent(pod: KubernetesObject) -> bool:
 
 
 def _check_placements(
-    reporter: node_findings.Reporter, scheduler: Scheduler, scheduled: Sequence[Rollout]
+    reporter: node_findings.NodeReporter, scheduler: Scheduler, scheduled: Sequence[Rollout]
 ) -> Iterator[Finding]:
     """Place the DaemonSets, then each other workload on its own, then all of them together."""
     without_daemons = scheduler
@@ -89,14 +96,16 @@ def _check_placements(
             continue
         if is_concurrent:
             fitting[rollout] = placement
-        if rollout.needs_surge and all(map(_is_permanent, rollout.live_pods)):
+        if rollout.needs_surge and all(map(_stays_on_node, rollout.live_pods)):
             during = Placement(scheduler.add_pods(map(summarize_live_pod, rollout.live_pods)), rollout)
             if not during.count_pods():
                 yield reporter.report_stuck_rollout(rollout, during)
     yield from _check_total_requests(reporter, fitting)
 
 
-def _check_total_requests(reporter: node_findings.Reporter, placements: dict[Rollout, Placement]) -> Iterator[Finding]:
+def _check_total_requests(
+    reporter: node_findings.NodeReporter, placements: dict[Rollout, Placement]
+) -> Iterator[Finding]:
     """Report if workloads that fit one by one do not fit together."""
     free: dict[str, Amounts] = defaultdict(Counter)
     for placement in placements.values():

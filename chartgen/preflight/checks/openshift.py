@@ -7,8 +7,8 @@ from chartgen.findings.hints import set_to
 from chartgen.kubernetes.accessors import get_map
 from chartgen.preflight.checklist import check
 from chartgen.preflight.checks.crds import list_gateway_api_crds
+from chartgen.preflight.cluster.snapshot import Query, Snapshot
 from chartgen.preflight.installation import Installation
-from chartgen.preflight.snapshot import Query, Snapshot
 
 _ENABLED, _IS_NEWER = "global.openshift.enabled", "global.openshift.isOcpGreaterthan4_18"
 _CLUSTER_VERSION = Query("ClusterVersion.config.openshift.io", name="version")

@@ -5,14 +5,14 @@ from collections.abc import Iterable, Iterator, Sequence
 from chartgen.findings import Finding
 from chartgen.findings.hints import set_to, suggest_command
 from chartgen.impact.effects import is_hook
-from chartgen.preflight import owners
 from chartgen.preflight.checklist import check
 from chartgen.preflight.checks.crds import CRD, EXISTING_CRDS_KEY, list_gateway_api_crds
 from chartgen.preflight.checks.webhooks import list_other_injectors
+from chartgen.preflight.cluster import owners
+from chartgen.preflight.cluster.live_objects import format_names
+from chartgen.preflight.cluster.managed_fields import ForeignField, find_conflicts
+from chartgen.preflight.cluster.snapshot import HelmOwner, KubernetesObject, Query, Snapshot, get_kind
 from chartgen.preflight.installation import Installation
-from chartgen.preflight.live_objects import format_names
-from chartgen.preflight.managed_fields import ForeignField, find_conflicts
-from chartgen.preflight.snapshot import HelmOwner, KubernetesObject, Query, Snapshot, get_kind
 
 
 def list_other_releases(installation: Installation, cluster: Snapshot) -> list[HelmOwner]:

@@ -12,11 +12,11 @@ from chartgen.kubernetes.selectors import is_selected_by
 from chartgen.manifests import pod_security
 from chartgen.mesh.pods.injection import find_excluding_list
 from chartgen.mesh.pods.strconv import parse_bool
-from chartgen.preflight import rollouts
 from chartgen.preflight.checklist import check
+from chartgen.preflight.cluster.snapshot import KubernetesObject, Snapshot
 from chartgen.preflight.installation import Installation
-from chartgen.preflight.rollouts import Rollout
-from chartgen.preflight.snapshot import KubernetesObject, Snapshot
+from chartgen.preflight.pods import rollouts
+from chartgen.preflight.pods.rollouts import Rollout
 
 _ENFORCE = "pod-security.kubernetes.io/enforce"
 _INJECT = "consul.hashicorp.com/connect-inject"
@@ -40,7 +40,7 @@ def check_pod_security(installation: Installation, cluster: Snapshot) -> Iterato
         if rollout.workload.pods != 0:
             by_namespace[rollout.workload.namespace].append(rollout)
     for namespace, members in by_namespace.items():
-        labels = _get_labels(cluster.get_object("Namespace", namespace))
+        labels = _get_namespace_labels(cluster.get_object("Namespace", namespace))
         level = labels.get(_ENFORCE, "privileged")
         needed = max((rollout.workload.pod_security for rollout in members), key=pod_security.LEVELS.index)
         for rollout in members:
@@ -62,7 +62,7 @@ def check_test_pods(installation: Installation, cluster: Snapshot) -> Iterator[F
     """Warn about test pods that violate the enforced level. They do not affect the installation."""
     for pod in installation.test_pods:
         namespace = installation.get_namespace(pod)
-        level = _get_labels(cluster.get_object("Namespace", namespace)).get(_ENFORCE, "privileged")
+        level = _get_namespace_labels(cluster.get_object("Namespace", namespace)).get(_ENFORCE, "privileged")
         if violations := _list_violations(pod["spec"], level):
             message = (
                 f"`helm test` will fail, because namespace {namespace} enforces the {level} Pod Security level and "
@@ -97,7 +97,7 @@ def check_mesh_namespaces(installation: Installation, cluster: Snapshot) -> Iter
     restricted = {
         name: labels
         for name, labels in (
-            (data["metadata"]["name"], _get_labels(data)) for data in cluster.list_objects("Namespace")
+            (data["metadata"]["name"], _get_namespace_labels(data)) for data in cluster.list_objects("Namespace")
         )
         if labels.get(_ENFORCE, "privileged") != "privileged" and _is_in_mesh(installation, name, labels)
     }
@@ -142,7 +142,7 @@ def _parse_flag(text: str | None, default: Any) -> bool:
     return bool(default) if text is None else bool(parse_bool(text))
 
 
-def _get_labels(namespace: KubernetesObject | None) -> Mapping[str, str]:
+def _get_namespace_labels(namespace: KubernetesObject | None) -> Mapping[str, str]:
     return get_map(get_map(namespace, "metadata"), "labels")
 
 

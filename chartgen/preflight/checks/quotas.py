@@ -9,11 +9,12 @@ from chartgen.findings import Finding
 from chartgen.findings.hints import suggest_command
 from chartgen.kubernetes.accessors import get_map
 from chartgen.kubernetes.resources import Amounts, format_amount, parse_amounts
-from chartgen.preflight import quota_usage, rollouts, volume_binding
 from chartgen.preflight.checklist import check
+from chartgen.preflight.cluster.snapshot import KubernetesObject, Query, Snapshot
 from chartgen.preflight.installation import Installation, Location
-from chartgen.preflight.rollouts import Rollout
-from chartgen.preflight.snapshot import KubernetesObject, Query, Snapshot
+from chartgen.preflight.pods import quota_usage, rollouts
+from chartgen.preflight.pods.rollouts import Rollout
+from chartgen.preflight.storage import volume_binding
 from chartgen.render.document import AFTER, BEFORE, get_install_order
 
 # the quota names that make every container state a request or limit
@@ -25,7 +26,7 @@ _REQUIRED_FIELDS = {
 _CAUSES = {"storage": "server.storage", "persistentvolumeclaims": "server.replicas"}
 
 
-class _Demand(NamedTuple):
+class _QuotaDemand(NamedTuple):
     """How much an installation adds to a quota's usage. An amount is negative if an upgrade frees some."""
 
     # what is needed at some moment, in whatever order the pods start
@@ -55,8 +56,8 @@ def check_quotas(installation: Installation, cluster: Snapshot) -> Iterator[Find
             freed = _measure_live_pods((pod for pod in departing if pod["metadata"]["namespace"] == namespace), quota)
             demand = _measure_pods(cluster, covered, quota, freed)
             if not any(quota_usage.list_scopes(quota)):
-                demand = _add_objects(demand, installation, cluster, namespace)
-            yield from _report_excess(installation, cluster, quota, demand)
+                demand = _add_object_demand(demand, installation, cluster, namespace)
+            yield from _report_exceeded_quota(installation, cluster, quota, demand)
 
 
 def _check_required_resources(
@@ -97,10 +98,12 @@ def _measure_live_pods(pods: Iterable[KubernetesObject], quota: KubernetesObject
     return sum(map(quota_usage.measure_pod, specs), Counter())
 
 
-def _measure_pods(cluster: Snapshot, covered: Sequence[Rollout], quota: KubernetesObject, freed: Amounts) -> _Demand:
+def _measure_pods(
+    cluster: Snapshot, covered: Sequence[Rollout], quota: KubernetesObject, freed: Amounts
+) -> _QuotaDemand:
     """Return the demand of the pods. `freed` is the usage of the pods that the upgrade replaces or deletes."""
     usages = {rollout: quota_usage.measure_pod(rollout.spec) for rollout in covered if rollout.creates_pods}
-    totals = {rollout: _multiply(usage, rollout.count_new_pods(cluster)) for rollout, usage in usages.items()}
+    totals = {rollout: _multiply_amounts(usage, rollout.count_new_pods(cluster)) for rollout, usage in usages.items()}
     lasting = {rollout: total for rollout, total in totals.items() if rollout.workload.is_long_running}
     jobs = {rollout: total for rollout, total in totals.items() if rollout not in lasting}
     final: Amounts = sum(lasting.values(), Counter())
@@ -114,15 +117,17 @@ def _measure_pods(cluster: Snapshot, covered: Sequence[Rollout], quota: Kubernet
         peaks.append(others + lasting[rollout] + _measure_live_pods(rollout.live_pods[:1], quota))
     least = _find_maximum(peaks)
     least.subtract(freed)
-    # Jobs that are no hooks run beside the hooks, which run one at a time
+    # Jobs that are not hooks run beside the hooks, which run one at a time
     most = final + _find_maximum(total for rollout, total in jobs.items() if rollout.workload.hooks)
     most += sum((total for rollout, total in jobs.items() if not rollout.workload.hooks), Counter())
     most += sum((usages[rollout] for rollout in surges), Counter())
     most -= sum((amounts for rollout, amounts in during.items() if not rollout.keeps_pods), Counter())
-    return _Demand(least, most, {name for total in totals.values() for name in total})
+    return _QuotaDemand(least, most, {name for total in totals.values() for name in total})
 
 
-def _add_objects(demand: _Demand, installation: Installation, cluster: Snapshot, namespace: str) -> _Demand:
+def _add_object_demand(
+    demand: _QuotaDemand, installation: Installation, cluster: Snapshot, namespace: str
+) -> _QuotaDemand:
     """Add the demand of everything but pods."""
     lasting: Amounts = Counter()
     # what may be needed for a while, such as the hooks that Helm deletes when they have succeeded
@@ -144,21 +149,25 @@ def _add_objects(demand: _Demand, installation: Installation, cluster: Snapshot,
             lasting += usage
     for volume in (volume for volume in installation.requirements.volumes if volume.namespace == namespace):
         new = [name for name in volume.claims if not cluster.get_object("PersistentVolumeClaim", name, namespace)]
-        lasting += _multiply(quota_usage.measure_claim(volume.spec, _find_default_class(cluster)), len(new))
+        lasting += _multiply_amounts(quota_usage.measure_claim(volume.spec, _find_default_class(cluster)), len(new))
     secret = quota_usage.measure_object({"kind": "Secret"})
     if namespace == installation.namespace:
         # Helm stores each revision in a Secret, but may delete an old revision first
         (temporary if installation.existing else lasting).update(secret)
     generated = [
-        each for each in installation.requirements.secrets if each.owner == "job" and each.namespace == namespace
+        required
+        for required in installation.requirements.secrets
+        if required.owner == "job" and required.namespace == namespace
     ]
-    for each in generated:
-        if not cluster.can_read(Query(each.kind, namespace, each.name)):
+    for required in generated:
+        if not cluster.can_read(Query(required.kind, namespace, required.name)):
             temporary += secret
-        elif not cluster.get_object(each.kind, each.name, namespace):
+        elif not cluster.get_object(required.kind, required.name, namespace):
             lasting += secret
     least = (lasting + hooks[AFTER]) | hooks[BEFORE]
-    return _Demand(Counter({**demand.least, **least}), demand.most + lasting + temporary, demand.created | least.keys())
+    return _QuotaDemand(
+        Counter({**demand.least, **least}), demand.most + lasting + temporary, demand.created | least.keys()
+    )
 
 
 def _find_default_class(cluster: Snapshot) -> str:
@@ -167,8 +176,8 @@ def _find_default_class(cluster: Snapshot) -> str:
     return volume_binding.find_default_class({data["metadata"]["name"]: data for data in classes})
 
 
-def _report_excess(
-    installation: Installation, cluster: Snapshot, quota: KubernetesObject, demand: _Demand
+def _report_exceeded_quota(
+    installation: Installation, cluster: Snapshot, quota: KubernetesObject, demand: _QuotaDemand
 ) -> Iterator[Finding]:
     hard, used = parse_amounts(get_map(quota["spec"], "hard")), parse_amounts(get_map(quota.get("status"), "used"))
     exceeded = [name for name in hard if name in demand.created and used[name] + demand.least[name] > hard[name]]
@@ -176,16 +185,22 @@ def _report_excess(
         return
     name, namespace = quota["metadata"]["name"], quota["metadata"]["namespace"]
     details = (
-        f"{each} needs {format_amount(each, used[each] + demand.least[each])} but is limited to "
-        f"{format_amount(each, hard[each])} ({format_amount(each, used[each])} in use now)"
-        for each in exceeded
+        f"{resource} needs {format_amount(resource, used[resource] + demand.least[resource])} but is limited to "
+        f"{format_amount(resource, hard[resource])} ({format_amount(resource, used[resource])} in use now)"
+        for resource in exceeded
     )
     message = f"the release will exceed ResourceQuota {name} in namespace {namespace}: {'; '.join(details)}"
-    raised = {each: format_amount(each, used[each] + max(demand.most[each], demand.least[each])) for each in exceeded}
+    raised = {
+        resource: format_amount(resource, used[resource] + max(demand.most[resource], demand.least[resource]))
+        for resource in exceeded
+    }
     patch = json.dumps({"spec": {"hard": raised}}, separators=(",", ":"))
     command = f"{cluster.kubectl} patch resourcequota {name} --namespace {namespace} --patch '{patch}'"
     keys = [
-        key for each in exceeded for ending, key in _CAUSES.items() if each.endswith(ending) and "ephemeral" not in each
+        key
+        for resource in exceeded
+        for ending, key in _CAUSES.items()
+        if resource.endswith(ending) and "ephemeral" not in resource
     ]
     location = installation.locate_value(*keys) if keys else Location()
     yield location.report(
@@ -193,7 +208,7 @@ def _report_excess(
     )
 
 
-def _multiply(amounts: Mapping[str, int], factor: int) -> Amounts:
+def _multiply_amounts(amounts: Mapping[str, int], factor: int) -> Amounts:
     return +Counter({name: amount * factor for name, amount in amounts.items()})
 
 

@@ -7,9 +7,9 @@ from chartgen.findings.hints import suggest_command
 from chartgen.impact.effects import is_hook
 from chartgen.preflight.checklist import check
 from chartgen.preflight.checks.ownership import list_field_conflicts
+from chartgen.preflight.cluster.live_objects import get_labels
+from chartgen.preflight.cluster.snapshot import Permission, Snapshot, get_kind
 from chartgen.preflight.installation import Installation
-from chartgen.preflight.live_objects import get_labels
-from chartgen.preflight.snapshot import Permission, Snapshot, get_kind
 from chartgen.target.inputs import find_consul_version
 
 

@@ -13,17 +13,17 @@ from chartgen.findings import Finding, Hint
 from chartgen.findings.hints import suggest_command
 from chartgen.kubernetes.accessors import get_map
 from chartgen.preflight.checklist import check
+from chartgen.preflight.cluster.snapshot import Query, Snapshot
+from chartgen.preflight.cluster.suppliers import find_secrets_operator
 from chartgen.preflight.installation import Installation, Location
-from chartgen.preflight.secret_data import (
+from chartgen.preflight.secrets.secret_data import (
     SecretEntry,
     find_generated_secret,
-    get_live_object,
-    list_entries,
+    get_live_secret,
+    list_secret_entries,
     list_secret_queries,
 )
-from chartgen.preflight.server_data import has_server_data
-from chartgen.preflight.snapshot import Query, Snapshot
-from chartgen.preflight.suppliers import find_secrets_operator
+from chartgen.preflight.storage.server_data import has_server_data
 from chartgen.values import tree
 
 _REGISTRY_CREDENTIAL_TYPES = ("kubernetes.io/dockerconfigjson", "kubernetes.io/dockercfg")
@@ -31,7 +31,7 @@ _CERTIFICATE_SECTIONS = (secrets.CA_CERTIFICATE, secrets.CA_KEY, secrets.SERVER_
 _MAX_LISTED_NAMES = 6
 
 
-def _list_required(installation: Installation) -> list[SecretRequirement]:
+def _list_required_secrets(installation: Installation) -> list[SecretRequirement]:
     return [secret for secret in installation.requirements.prerequisite_secrets if not secret.is_pull_secret]
 
 
@@ -42,21 +42,21 @@ def _list_pull_secrets(installation: Installation) -> list[SecretRequirement]:
 def _list_gossip_keys(installation: Installation) -> list[SecretEntry]:
     if generated := find_generated_secret(installation, "gossip-encryption-key"):
         return [SecretEntry(generated._replace(can_be_new=True), RequiredKey("key", secrets.GOSSIP_KEY))]
-    return list_entries(installation, secrets.GOSSIP_KEY)
+    return list_secret_entries(installation, secrets.GOSSIP_KEY)
 
 
-def _list_text_entries(installation: Installation) -> list[SecretEntry]:
+def _list_token_and_license_entries(installation: Installation) -> list[SecretEntry]:
     """Return the ACL tokens, the license and the server configuration of a federation."""
     sections = (secrets.BOOTSTRAP_TOKEN, secrets.REPLICATION_TOKEN, secrets.LICENSE)
-    entries = (SecretEntry(secret, key) for secret in _list_required(installation) for key in secret.keys)
+    entries = (SecretEntry(secret, key) for secret in _list_required_secrets(installation) for key in secret.keys)
     return [entry for entry in entries if entry.key.section in sections or entry.key.name == secrets.FEDERATION_CONFIG]
 
 
-@check("Required Secrets and ConfigMaps exist", reads=list_secret_queries, applies=_list_required)
+@check("Required Secrets and ConfigMaps exist", reads=list_secret_queries, applies=_list_required_secrets)
 def check_required_secrets(installation: Installation, cluster: Snapshot) -> Iterator[Finding]:
     """Report each missing Secret, ConfigMap or key."""
-    for secret in _list_required(installation):
-        live = get_live_object(secret, cluster)
+    for secret in _list_required_secrets(installation):
+        live = get_live_secret(secret, cluster)
         present = sorted({*get_map(live, "data"), *get_map(live, "binaryData")})
         missing = [key for key in secret.keys if key.name not in present]
         if live is not None and not missing:
@@ -71,7 +71,7 @@ def check_required_secrets(installation: Installation, cluster: Snapshot) -> Ite
             code, problem = "secret-key-missing", f"{subject} lacks {_describe_keys([key.name for key in missing])}"
             command = format_patch_command(secret, missing, cluster.kubectl)
             hint = suggest_command(command, "correct the key name in the values, or add what is missing with ")
-        users = _list_names(secret.used_by) if live is None else "the pods that read it"
+        users = _format_some_names(secret.used_by) if live is None else "the pods that read it"
         message = f"{problem}, so {users} will not start"
         if supplier := _find_supplier(secret, cluster):
             message += f" unless {supplier} supplies it"
@@ -85,7 +85,7 @@ def check_required_secrets(installation: Installation, cluster: Snapshot) -> Ite
 def check_pull_secrets(installation: Installation, cluster: Snapshot) -> Iterator[Finding]:
     """Report each image pull Secret that is missing or is not a registry credential."""
     for secret in _list_pull_secrets(installation):
-        live, location = get_live_object(secret, cluster), _locate_secret(secret, installation)
+        live, location = get_live_secret(secret, cluster), _locate_secret(secret, installation)
         consequence = "so images that require a login cannot be pulled"
         if live is None:
             message = f"image pull Secret {secret.name} does not exist in namespace {secret.namespace}, {consequence}"
@@ -103,7 +103,7 @@ def check_gossip_key(installation: Installation, cluster: Snapshot) -> Iterator[
     """Validate the user's gossip key, or the key that the Job will keep without looking at it."""
     for entry in _list_gossip_keys(installation):
         content = entry.read(cluster)
-        is_kept_without_key = entry.secret.owner == "job" and get_live_object(entry.secret, cluster) is not None
+        is_kept_without_key = entry.secret.owner == "job" and get_live_secret(entry.secret, cluster) is not None
         if content is None and not is_kept_without_key:
             continue
         size, location = _measure_gossip_key(content or b""), entry.locate(installation)
@@ -121,10 +121,14 @@ def check_gossip_key(installation: Installation, cluster: Snapshot) -> Iterator[
             yield location.report("gossip-key-invalid", message, hint=entry.suggest_replacement(cluster, advice))
 
 
-@check("Tokens, license and federation data are well-formed", reads=list_secret_queries, applies=_list_text_entries)
+@check(
+    "Tokens, license and federation data are well-formed",
+    reads=list_secret_queries,
+    applies=_list_token_and_license_entries,
+)
 def check_secret_content(installation: Installation, cluster: Snapshot) -> Iterator[Finding]:
     """Report content that is empty, or that Consul cannot parse."""
-    for entry in _list_text_entries(installation):
+    for entry in _list_token_and_license_entries(installation):
         content, location = entry.read(cluster), entry.locate(installation)
         if content is None:
             continue
@@ -192,9 +196,9 @@ def _locate_secret(secret: SecretRequirement, installation: Installation) -> Loc
 
 
 def _describe_keys(names: list[str]) -> str:
-    return f"the {'key' if len(names) == 1 else 'keys'} {_list_names(names)}"
+    return f"the {'key' if len(names) == 1 else 'keys'} {_format_some_names(names)}"
 
 
-def _list_names(names: Sequence[str]) -> str:
+def _format_some_names(names: Sequence[str]) -> str:
     hidden = len(names) - _MAX_LISTED_NAMES
     return join_words([*names[:_MAX_LISTED_NAMES], *([f"{hidden} more"] if hidden > 0 else [])])

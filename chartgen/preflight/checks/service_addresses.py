@@ -10,8 +10,8 @@ from chartgen.findings.hints import set_to
 from chartgen.kubernetes.accessors import get_map, iter_list_items
 from chartgen.kubernetes.formats import check_ip_address
 from chartgen.preflight.checklist import check
+from chartgen.preflight.cluster.snapshot import KubernetesObject, Query, Snapshot
 from chartgen.preflight.installation import Installation, Location
-from chartgen.preflight.snapshot import KubernetesObject, Query, Snapshot
 
 # the API does not reveal whether a cluster uses another range
 _DEFAULT_NODE_PORTS = range(30000, 32768)
@@ -52,7 +52,7 @@ def check_node_ports(installation: Installation, cluster: Snapshot) -> Iterator[
             location = installation.locate_field(service, path)
             message = f"{subject} is outside 30000-32767; it will be rejected unless the cluster uses another range"
             yield location.report(
-                "service-address-unavailable", message, is_certain=False, hint=_suggest(location, free)
+                "service-address-unavailable", message, is_certain=False, hint=_suggest_free_address(location, free)
             )
 
 
@@ -79,7 +79,7 @@ def check_cluster_ips(installation: Installation, cluster: Snapshot) -> Iterator
         elif not any(address in network for network in networks):
             location = installation.locate_field(service, path)
             message = f"{subject} is outside the cluster's Service range ({', '.join(map(str, networks))})"
-            yield location.report("service-address-unavailable", message, hint=_suggest(location, free))
+            yield location.report("service-address-unavailable", message, hint=_suggest_free_address(location, free))
 
 
 def _report_conflict(
@@ -99,11 +99,11 @@ def _report_conflict(
     is_updated = query in map(installation.make_query, installation.list_objects("Service"))
     message = f"{subject} is already used by Service {query.namespace}/{query.name}"
     yield location.report(
-        "service-address-unavailable", message, is_certain=not is_updated, hint=_suggest(location, free)
+        "service-address-unavailable", message, is_certain=not is_updated, hint=_suggest_free_address(location, free)
     )
 
 
-def _suggest(location: Location, free: Iterable[Any]) -> str:
+def _suggest_free_address(location: Location, free: Iterable[Any]) -> str:
     """Suggest the next free port or address."""
     value = next(iter(free), None)
     if value is None:

@@ -12,10 +12,10 @@ from chartgen.findings.hints import Hint, set_to, suggest_command
 from chartgen.kubernetes.accessors import get_map
 from chartgen.kubernetes.formats import parse_quantity
 from chartgen.preflight.checklist import check
+from chartgen.preflight.cluster.snapshot import KubernetesObject, Snapshot
 from chartgen.preflight.installation import Installation, Location
-from chartgen.preflight.server_data import find_server_volume, list_bound_claims
-from chartgen.preflight.snapshot import KubernetesObject, Snapshot
-from chartgen.preflight.volume_binding import (
+from chartgen.preflight.storage.server_data import find_server_volume, list_bound_claims
+from chartgen.preflight.storage.volume_binding import (
     Binding,
     can_hold,
     get_provisioner,
@@ -49,18 +49,23 @@ def check_volumes(installation: Installation, cluster: Snapshot) -> Iterator[Fin
 def check_volume_ownership(installation: Installation, cluster: Snapshot) -> Iterator[Finding]:
     """Warn about volumes to which Kubernetes does not apply `fsGroup`, so that they usually belong to root."""
     volume = find_server_volume(installation)
-    servers = (each for each in installation.requirements.workloads if volume and each.name == volume.name)
-    if volume is None or any(get_map(each.spec, "securityContext").get("runAsUser") == 0 for each in servers):
+    servers = (workload for workload in installation.requirements.workloads if volume and workload.name == volume.name)
+    if volume is None or any(get_map(workload.spec, "securityContext").get("runAsUser") == 0 for workload in servers):
         return
     bindings, location = predict_bindings(volume, installation, cluster), _locate_class(volume, installation)
     consequence = "so the servers may fail with `permission denied` for /consul/data"
     if names := [
-        each.volume["metadata"]["name"] for each in bindings if each.volume and "hostPath" in each.volume["spec"]
+        binding.volume["metadata"]["name"]
+        for binding in bindings
+        if binding.volume and "hostPath" in binding.volume["spec"]
     ]:
         message = f"Kubernetes does not apply fsGroup to hostPath volumes ({join_words(names)}), {consequence}"
         hint = "make the directories writable for the user in server.securityContext, or use volumes of type local"
         yield location.report("volume-not-writable", message, hint=hint)
-    elif any(each.provisioner == _MINIKUBE_PROVISIONER for each in bindings) and len(cluster.list_objects("Node")) > 1:
+    elif (
+        any(binding.provisioner == _MINIKUBE_PROVISIONER for binding in bindings)
+        and len(cluster.list_objects("Node")) > 1
+    ):
         message = f"minikube's default volumes belong to root on additional nodes, {consequence}"
         change = set_to("server.storageClass", "csi-hostpath-sc")
         hint = change.with_text(f"run `minikube addons enable csi-hostpath-driver`, and {change}")

@@ -15,12 +15,16 @@ from chartgen.kubernetes.accessors import get_map
 from chartgen.kubernetes.selectors import matches_label_selector
 from chartgen.preflight.checklist import check
 from chartgen.preflight.checks.crds import CRD
+from chartgen.preflight.cluster.live_objects import format_names, get_labels
+from chartgen.preflight.cluster.snapshot import KubernetesObject, Query, Snapshot
 from chartgen.preflight.installation import Installation, Location
-from chartgen.preflight.live_objects import format_names, get_labels
-from chartgen.preflight.server_data import has_server_data
-from chartgen.preflight.snapshot import KubernetesObject, Query, Snapshot
+from chartgen.preflight.storage.server_data import has_server_data
 
 MANUAL_STEPS_CODE = "upgrade-needs-steps"
+
+
+def _is_upgrade(installation: Installation) -> bool:
+    return installation.existing is not None
 
 
 def _get_crd_deletion_query(impact: Impact) -> Query | None:
@@ -44,7 +48,7 @@ def _locate_cause(impact: Impact) -> Location:
     return next((Location(cause.path, (cause.span,)) for cause in causes if cause.span), Location())
 
 
-def _is_kept(impact: Impact, cluster: Snapshot) -> bool:
+def _is_crd_kept(impact: Impact, cluster: Snapshot) -> bool:
     """Return whether someone has annotated the live CRD so that Helm does not delete it."""
     query = Query(CRD, name=impact.change.name)
     live = cluster.get_object(CRD, query.name) if cluster.can_read(query) else None
@@ -70,7 +74,7 @@ def refine_difference(installation: Installation, difference: UpgradeDiff, clust
 
     def refine(impact: Impact) -> Impact:
         query = _get_crd_deletion_query(impact)
-        if query is not None and _is_kept(impact, cluster):
+        if query is not None and _is_crd_kept(impact, cluster):
             return replace(impact, effects=(Effect("nothing", "the live CRD is annotated, so Helm keeps it"),))
         if query is not None and cluster.can_read(query) and not cluster.list_objects(query.kind):
             return replace(impact, effects=(Effect("reloads", "the cluster has no objects of this kind"),))
@@ -101,7 +105,7 @@ def _refine_storage_advice(advice: Advice, installation: Installation, cluster: 
 @check(
     "The upgrade is accepted and keeps the data",
     reads=_list_crd_deletion_queries,
-    applies=lambda installation: installation.existing,
+    applies=_is_upgrade,
 )
 def check_upgrade_impact(installation: Installation, cluster: Snapshot) -> Iterator[Finding]:
     """Report an upgrade that `diff` finds harmful. A deleted CRD is left to `check_deleted_crds`, if it can tell."""
@@ -118,7 +122,7 @@ def check_upgrade_impact(installation: Installation, cluster: Snapshot) -> Itera
 @check(
     "The upgrade needs no manual steps",
     reads=_list_crd_deletion_queries,
-    applies=lambda installation: installation.existing,
+    applies=_is_upgrade,
 )
 def check_manual_steps(installation: Installation, cluster: Snapshot) -> Iterator[Finding]:
     """Report an upgrade that is safe only if an operator follows its steps."""
@@ -135,7 +139,7 @@ def check_manual_steps(installation: Installation, cluster: Snapshot) -> Iterato
 def check_deleted_crds(installation: Installation, cluster: Snapshot) -> Iterator[Finding]:
     """Report the custom resources that Kubernetes will delete together with their CRD."""
     for query, impact in _index_crd_deletions(installation).items():
-        if not _is_kept(impact, cluster) and (objects := cluster.list_objects(query.kind)):
+        if not _is_crd_kept(impact, cluster) and (objects := cluster.list_objects(query.kind)):
             names = ("/".join(filter(None, map(data["metadata"].get, ("namespace", "name")))) for data in objects)
             crd = impact.change.name
             yield _locate_cause(impact).report(

@@ -6,8 +6,8 @@ from chartgen.chart.requirements import Workload
 from chartgen.findings import Finding
 from chartgen.kubernetes.accessors import get_map
 from chartgen.preflight.checklist import check
+from chartgen.preflight.cluster.snapshot import Snapshot
 from chartgen.preflight.installation import Installation
-from chartgen.preflight.snapshot import Snapshot
 
 HOST_NETWORK_PATCH = (
     "patches: [{kind: Deployment, name: connect-injector, "

@@ -8,11 +8,11 @@ from chartgen.findings.hints import suggest_command
 from chartgen.kubernetes.accessors import get_map
 from chartgen.kubernetes.pod_template import find_pod_template_path
 from chartgen.kubernetes.selectors import matches_label_selector
-from chartgen.preflight import owners
 from chartgen.preflight.checklist import check
+from chartgen.preflight.cluster import owners
+from chartgen.preflight.cluster.live_objects import get_labels, is_pod_ready
+from chartgen.preflight.cluster.snapshot import KubernetesObject, Query, Snapshot
 from chartgen.preflight.installation import Installation
-from chartgen.preflight.live_objects import get_labels, is_pod_ready
-from chartgen.preflight.snapshot import KubernetesObject, Query, Snapshot
 from chartgen.values import tree
 
 _MUTATING, _VALIDATING = "MutatingWebhookConfiguration", "ValidatingWebhookConfiguration"
@@ -65,7 +65,9 @@ def check_webhook_backends(installation: Installation, cluster: Snapshot) -> Ite
             name = live["metadata"]["name"]
             for webhook in filter(_can_reject_pods, live.get("webhooks") or () if name not in own_names else ()):
                 service = webhook["clientConfig"]["service"]
-                sees_chart = any(_is_covered(webhook, *pod, cluster) for pod in _list_pod_templates(installation))
+                sees_chart = any(
+                    _is_selected_by_webhook(webhook, *pod, cluster) for pod in _list_pod_templates(installation)
+                )
                 if (sees_chart or _is_consul_injector(live)) and not _has_backend(service, cluster):
                     yield Finding(
                         "webhook-without-backend",
@@ -111,7 +113,9 @@ def _list_pod_templates(installation: Installation) -> list[tuple[KubernetesObje
     return [(tree.get_value(data, path), installation.get_namespace(data)) for data, path in paths if path is not None]
 
 
-def _is_covered(webhook: Mapping[str, Any], template: KubernetesObject, namespace: str, cluster: Snapshot) -> bool:
+def _is_selected_by_webhook(
+    webhook: Mapping[str, Any], template: KubernetesObject, namespace: str, cluster: Snapshot
+) -> bool:
     """Return whether a webhook's selectors match the pods of a template."""
     # the second label is the one that Helm gives to a namespace that it creates
     live = cluster.get_object("Namespace", namespace) or {"metadata": {"labels": {"name": namespace}}}
@@ -145,7 +149,7 @@ def check_vault_injector(installation: Installation, cluster: Snapshot) -> Itera
         yield location.report("vault-injector-missing", f"{consequence} is not installed", hint=hint)
         return
     for template, namespace in _list_vault_pods(installation):
-        if not any(_is_covered(webhook, template, namespace, cluster) for webhook in injectors):
+        if not any(_is_selected_by_webhook(webhook, template, namespace, cluster) for webhook in injectors):
             message = f"{consequence} does not select the chart's pods in namespace {namespace}"
             hint = (
                 "label the namespace as the injector's namespaceSelector requires, or change the injector's selectors"

@@ -5,7 +5,7 @@ import copy
 import pytest
 
 from chartgen.preflight.checks import ownership, release, webhooks
-from chartgen.preflight.snapshot import Unreadable
+from chartgen.preflight.cluster.snapshot import Unreadable
 from tests.support.preflight import (
     make_helm_metadata,
     make_installation,

@@ -3,8 +3,8 @@
 import pytest
 
 from chartgen.preflight.checks import release
-from chartgen.preflight.installation import HelmRelease
-from chartgen.preflight.snapshot import Permission
+from chartgen.preflight.cluster.helm_storage import HelmRelease
+from chartgen.preflight.cluster.snapshot import Permission
 from tests.support.preflight import make_installation, make_object, make_release, run_check
 
 

@@ -5,7 +5,7 @@ from typing import Any, Literal, NamedTuple
 
 from chartgen.kubernetes.accessors import get_map, iter_list_items
 from chartgen.kubernetes.selectors import is_tolerated, matches_node_selector_term
-from chartgen.preflight.snapshot import KubernetesObject
+from chartgen.preflight.cluster.snapshot import KubernetesObject
 from chartgen.values import tree
 
 REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"

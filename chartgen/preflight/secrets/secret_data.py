@@ -1,4 +1,4 @@
-"""Read the content of the Secrets that a chart requires. Checks may judge the content, but never print it."""
+"""Read the content of the Secrets that a chart requires. Checks may validate the content, but never print it."""
 
 import base64
 from collections.abc import Iterator
@@ -9,8 +9,8 @@ from chartgen.chart.requirements.commands import format_patch_command
 from chartgen.findings import Hint, KeyPath
 from chartgen.findings.hints import suggest_command
 from chartgen.kubernetes.accessors import get_map
+from chartgen.preflight.cluster.snapshot import KubernetesObject, Query, Snapshot
 from chartgen.preflight.installation import Installation, Location
-from chartgen.preflight.snapshot import KubernetesObject, Query, Snapshot
 
 
 class SecretEntry(NamedTuple):
@@ -24,7 +24,7 @@ class SecretEntry(NamedTuple):
 
     def read(self, cluster: Snapshot) -> bytes | None:
         """Return the content, or None if the Secret or the key does not exist."""
-        encoded = get_map(get_live_object(self.secret, cluster), "data").get(self.key.name)
+        encoded = get_map(get_live_secret(self.secret, cluster), "data").get(self.key.name)
         return None if encoded is None else base64.b64decode(encoded)
 
     def locate(self, installation: Installation) -> Location:
@@ -47,12 +47,12 @@ def list_secret_queries(installation: Installation) -> Iterator[Query]:
             yield Query(secret.kind, secret.namespace, secret.name)
 
 
-def get_live_object(secret: SecretRequirement, cluster: Snapshot) -> KubernetesObject | None:
+def get_live_secret(secret: SecretRequirement, cluster: Snapshot) -> KubernetesObject | None:
     """Return the Secret or ConfigMap as it is in the cluster, or None if it does not exist."""
     return cluster.get_object(secret.kind, secret.name, secret.namespace)
 
 
-def list_entries(installation: Installation, section: KeyPath) -> list[SecretEntry]:
+def list_secret_entries(installation: Installation, section: KeyPath) -> list[SecretEntry]:
     """Return the keys that a section of the values names, in the Secrets that the user supplies."""
     secrets = installation.requirements.prerequisite_secrets
     return [SecretEntry(secret, key) for secret in secrets for key in secret.keys if key.section == section]
@@ -61,4 +61,6 @@ def list_entries(installation: Installation, section: KeyPath) -> list[SecretEnt
 def find_generated_secret(installation: Installation, suffix: str) -> SecretRequirement | None:
     """Return the Secret with this name suffix, or None if no Job of the chart generates it."""
     name = f"{installation.fullname}-{suffix}"
-    return next((each for each in installation.requirements.secrets if (each.name, each.owner) == (name, "job")), None)
+    return next(
+        (secret for secret in installation.requirements.secrets if (secret.name, secret.owner) == (name, "job")), None
+    )

@@ -12,9 +12,9 @@ from chartgen.findings.hints import Hint, combine_hints, set_to
 from chartgen.kubernetes.accessors import as_map, get_map
 from chartgen.kubernetes.resources import parse_amount
 from chartgen.kubernetes.selectors import is_selected_by
+from chartgen.preflight.cluster.snapshot import KubernetesObject, Query, Snapshot
 from chartgen.preflight.installation import Installation, Location
-from chartgen.preflight.node_matching import DAEMON_SET_TOLERATIONS, find_mismatch
-from chartgen.preflight.snapshot import KubernetesObject, Query, Snapshot
+from chartgen.preflight.pods.node_matching import DAEMON_SET_TOLERATIONS, find_mismatch
 from chartgen.render import pods
 from chartgen.render.document import AFTER, BEFORE, WITH, drop_nulls, get_install_order
 from chartgen.values import merging, tree
@@ -95,7 +95,10 @@ class Rollout:
         """Return a request or limit that is enough for each of the containers."""
         resources = [container["resources"] for container in self.containers]
         stated = [
-            each[field][resource] for each in resources for field in ("requests", bound) if resource in each[field]
+            amounts[field][resource]
+            for amounts in resources
+            for field in ("requests", bound)
+            if resource in amounts[field]
         ]
         return max(map(parse_amount, stated or [_SUGGESTED_AMOUNTS.get(resource, "1Gi")]))
 
@@ -172,7 +175,7 @@ def is_active(pod: KubernetesObject) -> bool:
     return get_map(pod, "status").get("phase") not in ("Succeeded", "Failed")
 
 
-def list_limits(cluster: Snapshot, namespace: str, limit_type: str) -> Iterator[tuple[str, Mapping[str, Any]]]:
+def list_limit_ranges(cluster: Snapshot, namespace: str, limit_type: str) -> Iterator[tuple[str, Mapping[str, Any]]]:
     """Yield the name of each LimitRange that has limits of a type, such as `Container`, with those limits."""
     for limit_range in cluster.list_objects("LimitRange", namespace):
         for limits in get_map(limit_range, "spec").get("limits") or ():
@@ -218,7 +221,7 @@ def _admit_pod(workload: Workload, cluster: Snapshot) -> Mapping[str, Any]:
     """Return a PodSpec with what the API server adds, as far as its sources could be read."""
     spec = {**drop_nulls(dict(workload.spec)), **_resolve_priority(workload.spec, cluster)}
     is_known = cluster.can_read(Query("LimitRange", workload.namespace))
-    defaults = [limits for _, limits in list_limits(cluster, workload.namespace, "Container")] if is_known else []
+    defaults = [limits for _, limits in list_limit_ranges(cluster, workload.namespace, "Container")] if is_known else []
     for key in ("initContainers", "containers"):
         spec[key] = [_add_default_resources(container, defaults) for container in spec.get(key, ())]
     if workload.pods is None:
@@ -245,7 +248,7 @@ def _resolve_priority(spec: Mapping[str, Any], cluster: Snapshot) -> Mapping[str
         # assume the best case, so that no error is false
         return {"priority": math.inf if name else 0}
     classes = cluster.list_objects("PriorityClass")
-    matching = (each for each in classes if (each["metadata"]["name"] == name if name else each.get("globalDefault")))
+    matching = (data for data in classes if (data["metadata"]["name"] == name if name else data.get("globalDefault")))
     found = as_map(next(matching, None))
     return {
         "priority": found.get("value", 0),

@@ -9,12 +9,12 @@ from typing import Any
 from chartgen.findings import Finding, format_path
 from chartgen.findings.hints import Hint, set_to, suggest_command
 from chartgen.kubernetes.resources import format_amount
+from chartgen.preflight.cluster.live_objects import format_names
+from chartgen.preflight.cluster.snapshot import Snapshot
 from chartgen.preflight.installation import Installation, Location
-from chartgen.preflight.live_objects import format_names
-from chartgen.preflight.node_matching import MISMATCHES, Obstacle
-from chartgen.preflight.rollouts import Rollout
-from chartgen.preflight.scheduling import Placement
-from chartgen.preflight.snapshot import Snapshot
+from chartgen.preflight.pods.node_matching import MISMATCHES, Obstacle
+from chartgen.preflight.pods.rollouts import Rollout
+from chartgen.preflight.pods.scheduling import Placement
 from chartgen.values import tree
 
 _FIELDS = {"selector": ("nodeSelector",), "affinity": ("affinity", "nodeAffinity"), "taint": ("tolerations",)}
@@ -28,7 +28,7 @@ _HOST_PORT_KEYS = {
 
 
 @dataclass(frozen=True)
-class Reporter:
+class NodeReporter:
     """Builds the findings about nodes."""
 
     installation: Installation
@@ -78,7 +78,7 @@ class Reporter:
 
     def report_pending_daemons(self, rollout: Rollout, placement: Placement) -> Finding:
         """Report a DaemonSet whose pods cannot run on some of its nodes."""
-        blocked = {node: each for node, each in placement.obstacles.items() if each.kind not in MISMATCHES}
+        blocked = {node: obstacle for node, obstacle in placement.obstacles.items() if obstacle.kind not in MISMATCHES}
         message = f"the pods of {rollout} will stay Pending on {format_names(sorted(blocked))}"
         kinds = {obstacle.kind for obstacle in blocked.values()}
         if kinds == {"resources"}:
@@ -133,8 +133,8 @@ class Reporter:
         """Suggest adding nodes, or making use of the nodes that the most common obstacle excludes."""
         is_spread = group[0].spec.get("topologySpreadConstraints") and group[0].unscheduled_pods > 1
         add = f"add {_format_nodes(missing)} that the pods can use{' in the emptiest zones' if is_spread else ''}"
-        counts = Counter(each for each in obstacles if each.kind not in ("port", "resources"))
-        obstacle = next((each for each, count in counts.most_common(1) if count >= missing), None)
+        counts = Counter(obstacle for obstacle in obstacles if obstacle.kind not in ("port", "resources"))
+        obstacle = next((reason for reason, count in counts.most_common(1) if count >= missing), None)
         if obstacle is None:
             return Hint(add)
         if obstacle.kind == "taint" and all(rollout.key for rollout in group):

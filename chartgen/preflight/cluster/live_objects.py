@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Mapping
 
 from chartgen.kubernetes.accessors import get_map
-from chartgen.preflight.snapshot import KubernetesObject
+from chartgen.preflight.cluster.snapshot import KubernetesObject
 
 _MAX_NAMES = 3
 

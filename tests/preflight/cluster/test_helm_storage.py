@@ -4,9 +4,9 @@ import base64
 
 import pytest
 
-from chartgen.preflight.helm_storage import decode_helm_release, read_helm_release
-from chartgen.preflight.kubectl import Kubectl
-from chartgen.preflight.snapshot import Unreadable
+from chartgen.preflight.cluster.helm_storage import decode_helm_release, read_helm_release
+from chartgen.preflight.cluster.kubectl import Kubectl
+from chartgen.preflight.cluster.snapshot import Unreadable
 from tests.support.fake_kubectl import make_release_secret
 
 

@@ -13,15 +13,15 @@ from typing import Any, NamedTuple
 from chartgen.kubernetes.accessors import get_map, iter_list_items
 from chartgen.kubernetes.resources import UNIT, Amounts, parse_amounts, sum_pod_amounts
 from chartgen.kubernetes.selectors import is_selected_by
-from chartgen.preflight import node_matching
-from chartgen.preflight.node_matching import REQUIRED, Obstacle
-from chartgen.preflight.rollouts import Rollout
-from chartgen.preflight.snapshot import KubernetesObject
+from chartgen.preflight.cluster.snapshot import KubernetesObject
+from chartgen.preflight.pods import node_matching
+from chartgen.preflight.pods.node_matching import REQUIRED, Obstacle
+from chartgen.preflight.pods.rollouts import Rollout
 
 _ANY_ADDRESS = "0.0.0.0"
 
 
-class Pod(NamedTuple):
+class PodSummary(NamedTuple):
     """What the scheduler considers of a live or planned pod."""
 
     # how messages refer to the pod
@@ -36,20 +36,20 @@ class Pod(NamedTuple):
     anti_affinity: Sequence[Mapping[str, Any]]
 
 
-def summarize_live_pod(data: KubernetesObject) -> Pod:
+def summarize_live_pod(data: KubernetesObject) -> PodSummary:
     """Summarize a pod of the cluster."""
     metadata = data["metadata"]
     name = f"pod {metadata['namespace']}/{metadata['name']}"
     return _summarize_pod(name, metadata["namespace"], get_map(metadata, "labels"), data["spec"])
 
 
-def summarize_planned_pod(rollout: Rollout) -> Pod:
+def summarize_planned_pod(rollout: Rollout) -> PodSummary:
     """Summarize a pod that the installation will create."""
     return _summarize_pod(str(rollout), rollout.workload.namespace, rollout.workload.labels, rollout.spec)
 
 
-def _summarize_pod(name: str, namespace: str, labels: Mapping[str, Any], spec: Mapping[str, Any]) -> Pod:
-    sidecars = [each for each in spec.get("initContainers", ()) if each.get("restartPolicy") == "Always"]
+def _summarize_pod(name: str, namespace: str, labels: Mapping[str, Any], spec: Mapping[str, Any]) -> PodSummary:
+    sidecars = [container for container in spec.get("initContainers", ()) if container.get("restartPolicy") == "Always"]
     field = "containerPort" if spec.get("hostNetwork") else "hostPort"
     ports = tuple(
         (port[field], port.get("protocol") or "TCP", port.get("hostIP") or _ANY_ADDRESS)
@@ -59,11 +59,13 @@ def _summarize_pod(name: str, namespace: str, labels: Mapping[str, Any], spec: M
     )
     requests = sum_pod_amounts(spec, "requests")
     requests["pods"] = UNIT
-    terms = _list_terms(spec, "podAntiAffinity")
-    return Pod(name, namespace, labels, spec.get("nodeName", ""), spec.get("priority", 0), requests, ports, terms)
+    terms = _list_affinity_terms(spec, "podAntiAffinity")
+    return PodSummary(
+        name, namespace, labels, spec.get("nodeName", ""), spec.get("priority", 0), requests, ports, terms
+    )
 
 
-def _list_terms(spec: Mapping[str, Any], kind: str) -> list[Mapping[str, Any]]:
+def _list_affinity_terms(spec: Mapping[str, Any], kind: str) -> list[Mapping[str, Any]]:
     """Return the required terms of a pod affinity or anti-affinity, except those that depend on generated labels."""
     terms = (term for _, term in iter_list_items(spec, "affinity", kind, REQUIRED))
     return [term for term in terms if not term.get("matchLabelKeys") and not term.get("mismatchLabelKeys")]
@@ -75,13 +77,13 @@ class Scheduler:
 
     nodes: Mapping[str, KubernetesObject]
     # the pods that stay on their nodes
-    placed: Sequence[Pod]
+    placed: Sequence[PodSummary]
     # one pod for each workload of the chart
-    planned: Sequence[Pod]
+    planned: Sequence[PodSummary]
     # the labels of each namespace
     namespaces: Mapping[str, Mapping[str, Any]]
 
-    def add_pods(self, pods: Iterable[Pod]) -> "Scheduler":
+    def add_pods(self, pods: Iterable[PodSummary]) -> "Scheduler":
         """Return the scheduler with more pods on its nodes."""
         return replace(self, placed=[*self.placed, *pods])
 
@@ -89,7 +91,7 @@ class Scheduler:
         """Return a label of a node, or None."""
         return get_map(get_map(self.nodes.get(node), "metadata"), "labels").get(key)
 
-    def is_selected(self, pod: Pod, term: Mapping[str, Any], owner: Pod) -> bool:
+    def is_selected(self, pod: PodSummary, term: Mapping[str, Any], owner: PodSummary) -> bool:
         """Return whether an affinity term of `owner` selects `pod`."""
         names, selector = term.get("namespaces") or (), term.get("namespaceSelector")
         if not names and selector is None:
@@ -212,7 +214,7 @@ class Placement:
     def _find_topology_obstacles(self) -> Iterator[tuple[str, Obstacle]]:
         """Yield the nodes that spread constraints, pod affinity and either side's anti-affinity exclude."""
         scheduler, own = self._scheduler, self.pod
-        affinity = _list_terms(self._spec, "podAffinity")
+        affinity = _list_affinity_terms(self._spec, "podAffinity")
         for key in (term["topologyKey"] for term in (*self.spread, *affinity)):
             obstacle = Obstacle("topology", f"without the topology label {key}", key)
             yield from ((node, obstacle) for node in scheduler.nodes if scheduler.get_label(node, key) is None)
@@ -232,7 +234,7 @@ class Placement:
             obstacle = Obstacle("topology", "excluded by anti-affinity with a running pod")
             yield from ((node, obstacle) for node in self._list_nodes_near(pods, key))
 
-    def _list_nodes_near(self, pods: Iterable[Pod], key: str) -> set[str]:
+    def _list_nodes_near(self, pods: Iterable[PodSummary], key: str) -> set[str]:
         """Return the nodes in the same topology domain as any of the pods."""
         domains = {self._scheduler.get_label(pod.node, key) for pod in pods} - {None}
         return {node for node in self._scheduler.nodes if self._scheduler.get_label(node, key) in domains}

@@ -1,9 +1,10 @@
 """Detect controllers that may supply missing nodes or Secrets after the installation has started."""
 
 from chartgen.kubernetes.accessors import get_map
-from chartgen.preflight.queries import AUTOSCALER_STATUS
-from chartgen.preflight.snapshot import Query, Snapshot
+from chartgen.preflight.cluster.snapshot import Query, Snapshot
 
+# the Cluster Autoscaler publishes its status here, even if it runs outside the cluster
+AUTOSCALER_STATUS = Query("ConfigMap", "kube-system", "cluster-autoscaler-status")
 _AUTOSCALERS_BY_API_GROUP = {
     "karpenter.sh": "Karpenter",
     "auto.gke.io": "GKE Autopilot",
@@ -27,8 +28,7 @@ def find_node_autoscaler(cluster: Snapshot) -> str:
         # every GKE cluster serves this group, but only Autopilot names its nodes `gk3-…`
         if cluster.has_api_group(group) and (group != "auto.gke.io" or _is_autopilot(cluster)):
             return name
-    kind, namespace, name = AUTOSCALER_STATUS
-    if cluster.can_read(AUTOSCALER_STATUS) and cluster.get_object(kind, name, namespace):
+    if cluster.can_read(AUTOSCALER_STATUS) and cluster.find_object(AUTOSCALER_STATUS):
         return "the Cluster Autoscaler"
     nodes = cluster.list_objects("Node") if cluster.can_read(Query("Node")) else ()
     if any(get_map(node["metadata"], "labels").get("eks.amazonaws.com/compute-type") == "fargate" for node in nodes):

@@ -2,14 +2,16 @@
 
 from chartgen.chart.requirements import Volume
 from chartgen.kubernetes.accessors import get_map
+from chartgen.preflight.cluster.snapshot import KubernetesObject, Query, Snapshot
 from chartgen.preflight.installation import Installation
-from chartgen.preflight.snapshot import KubernetesObject, Query, Snapshot
 
 
 def find_server_volume(installation: Installation) -> Volume | None:
     """Return the volume for the servers' data, or None if the chart has no servers."""
     identity = ("StatefulSet", f"{installation.fullname}-server")
-    return next((each for each in installation.requirements.volumes if (each.kind, each.name) == identity), None)
+    return next(
+        (volume for volume in installation.requirements.volumes if (volume.kind, volume.name) == identity), None
+    )
 
 
 def list_bound_claims(volume: Volume, cluster: Snapshot) -> list[str]:

@@ -154,4 +154,4 @@ def _list_dns_names(certificate: Certificate) -> list[str]:
 
 
 def _get_extension(certificate: Certificate, kind: type[T]) -> T | None:
-    return next((each.value for each in certificate.extensions if isinstance(each.value, kind)), None)
+    return next((extension.value for extension in certificate.extensions if isinstance(extension.value, kind)), None)

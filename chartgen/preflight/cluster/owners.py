@@ -1,8 +1,8 @@
 """Find out who manages a live object: a Helm release, a GitOps tool, a controller or the platform."""
 
 from chartgen.kubernetes.accessors import get_map, iter_list_items
-from chartgen.preflight.live_objects import get_labels
-from chartgen.preflight.snapshot import HelmOwner, KubernetesObject, Snapshot, Unreadable
+from chartgen.preflight.cluster.live_objects import get_labels
+from chartgen.preflight.cluster.snapshot import HelmOwner, KubernetesObject, Snapshot, Unreadable
 
 MANAGED_BY_LABEL = "app.kubernetes.io/managed-by"
 RELEASE_ANNOTATION, NAMESPACE_ANNOTATION = "meta.helm.sh/release-name", "meta.helm.sh/release-namespace"

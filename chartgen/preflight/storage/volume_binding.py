@@ -7,9 +7,9 @@ from chartgen.chart.requirements import Volume
 from chartgen.kubernetes.accessors import get_map
 from chartgen.kubernetes.formats import parse_quantity
 from chartgen.kubernetes.selectors import is_selected_by
+from chartgen.preflight.cluster.snapshot import KubernetesObject, Query, Snapshot
 from chartgen.preflight.installation import Installation
-from chartgen.preflight.server_data import is_bound
-from chartgen.preflight.snapshot import KubernetesObject, Query, Snapshot
+from chartgen.preflight.storage.server_data import is_bound
 from chartgen.values import tree
 
 _DEFAULT_CLASS_ANNOTATIONS = (
@@ -49,7 +49,7 @@ def find_default_class(classes: Mapping[str, KubernetesObject]) -> str:
         for _, data in sorted(classes.items())
         if "true" in map(get_map(data["metadata"], "annotations").get, _DEFAULT_CLASS_ANNOTATIONS)
     ]
-    return str(max(defaults, key=lambda each: each.get("creationTimestamp", "9"))["name"]) if defaults else ""
+    return str(max(defaults, key=lambda metadata: metadata.get("creationTimestamp", "9"))["name"]) if defaults else ""
 
 
 def get_provisioner(storage_class: KubernetesObject | None) -> str:
@@ -81,7 +81,7 @@ def predict_bindings(volume: Volume, installation: Installation, cluster: Snapsh
         taken = {binding.volume["metadata"]["name"] for binding in bindings if binding.volume is not None}
         reference = {"namespace": volume.namespace, "name": name, "uid": get_map(claim, "metadata").get("uid")}
         match = _find_volume(
-            reference, spec, class_name, [each for each in volumes if each["metadata"]["name"] not in taken]
+            reference, spec, class_name, [data for data in volumes if data["metadata"]["name"] not in taken]
         )
         is_outdated = class_name != volume.spec.get("storageClassName", default)
         bindings.append(Binding(name, class_name, is_outdated, match, provisioner))

@@ -12,8 +12,8 @@ from urllib.parse import urlencode
 from chartgen.findings import Finding, Rejected
 from chartgen.findings.hints import suggest_command
 from chartgen.kubernetes.kube_version import parse_kube_version
-from chartgen.preflight.kubectl import Connection, Kubectl, KubectlError, KubectlTimeoutError
-from chartgen.preflight.snapshot import (
+from chartgen.preflight.cluster.kubectl import Connection, Kubectl, KubectlError, KubectlTimeoutError
+from chartgen.preflight.cluster.snapshot import (
     KubernetesObject,
     Permission,
     Query,
@@ -24,9 +24,9 @@ from chartgen.preflight.snapshot import (
     is_selected,
     list_covering_queries,
 )
-from chartgen.preflight.trimming import trim_object
+from chartgen.preflight.cluster.trimming import trim_object
 
-Results: TypeAlias = dict[Query, tuple[KubernetesObject, ...] | Unreadable]
+QueryResults: TypeAlias = dict[Query, tuple[KubernetesObject, ...] | Unreadable]
 
 _PARALLEL_CALLS = 4
 _JSON_FLAGS = ("--output=json", "--show-managed-fields")
@@ -62,11 +62,11 @@ class ClusterReader:
     def read_snapshot(self, requests: Sequence[Query | Permission]) -> Snapshot:
         """Read everything that was requested. A failed request becomes `Unreadable`."""
         queries = {request: None for request in requests if isinstance(request, Query)}
-        results: Results = {}
+        results: QueryResults = {}
         with ThreadPoolExecutor(_PARALLEL_CALLS) as pool:
             reviews = pool.submit(self._review_permissions, [item for item in requests if isinstance(item, Permission)])
             # a narrow query is only sent if the wider queries that would have answered it failed
-            while pending := [query for query in queries if _is_next(query, queries, results)]:
+            while pending := [query for query in queries if _can_send(query, queries, results)]:
                 results |= {query: self._explain_unserved(query) for query in pending if not self._is_served(query)}
                 batches = _group_by(_get_batch_key, filter(self._is_served, pending))
                 for batch_results in pool.map(self._read_batch, batches):
@@ -84,7 +84,7 @@ class ClusterReader:
         is_discovered = any(resource.group == group for resource in self.resources.values())
         return Unreadable("its API is unavailable") if is_listed and not is_discovered else ()
 
-    def _read_batch(self, queries: Sequence[Query]) -> Results:
+    def _read_batch(self, queries: Sequence[Query]) -> QueryResults:
         """Answer queries with one call. If it fails, split the batch to find out which queries are affected."""
         found: dict[str, list[KubernetesObject]] = {query.kind: [] for query in queries}
         try:
@@ -200,7 +200,7 @@ def _make_list(objects: Iterable[KubernetesObject]) -> KubernetesObject:
     return {"apiVersion": "v1", "kind": "List", "items": [*objects]}
 
 
-def _is_next(query: Query, requested: Mapping[Query, None], results: Results) -> bool:
+def _can_send(query: Query, requested: Mapping[Query, None], results: QueryResults) -> bool:
     """Return whether a query is unanswered, and all wider queries that were requested have failed."""
     wider = (other for other in list_covering_queries(query)[1:] if other in requested)
     return query not in results and all(isinstance(results.get(other), Unreadable) for other in wider)

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
 from chartgen.kubernetes.accessors import as_map
-from chartgen.preflight.snapshot import KubernetesObject
+from chartgen.preflight.cluster.snapshot import KubernetesObject
 
 # the key under which a trimmed object stores the result of `list_foreign_fields`
 FOREIGN_FIELDS = "foreignFields"

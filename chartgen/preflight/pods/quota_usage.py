@@ -6,7 +6,7 @@ from typing import Any
 
 from chartgen.kubernetes.accessors import get_map, iter_list_items
 from chartgen.kubernetes.resources import UNIT, Amounts, parse_amount, sum_pod_amounts
-from chartgen.preflight.snapshot import KubernetesObject
+from chartgen.preflight.cluster.snapshot import KubernetesObject
 from chartgen.values import tree
 
 # the kinds that also have a quota name without `count/`

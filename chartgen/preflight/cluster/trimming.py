@@ -3,9 +3,9 @@
 from collections.abc import Mapping
 from typing import Any
 
-from chartgen.preflight.managed_fields import FOREIGN_FIELDS, list_foreign_fields
-from chartgen.preflight.owners import get_annotated_release
-from chartgen.preflight.snapshot import KubernetesObject
+from chartgen.preflight.cluster.managed_fields import FOREIGN_FIELDS, list_foreign_fields
+from chartgen.preflight.cluster.owners import get_annotated_release
+from chartgen.preflight.cluster.snapshot import KubernetesObject
 
 
 def _keep(*names: str, **nested: Mapping[str, Any]) -> Mapping[str, Any]:

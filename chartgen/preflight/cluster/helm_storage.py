@@ -5,15 +5,35 @@ import gzip
 import json
 import os
 import zlib
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from typing import Any, NamedTuple
 
 from chartgen.findings import Rejected
 from chartgen.kubernetes import manifest_reader
 from chartgen.kubernetes.accessors import as_map, get_map
-from chartgen.preflight.installation import HelmRelease
-from chartgen.preflight.kubectl import Kubectl, KubectlError
-from chartgen.preflight.reader import list_items
-from chartgen.preflight.snapshot import HelmOwner, KubernetesObject, Unreadable
+from chartgen.preflight.cluster.kubectl import Kubectl, KubectlError
+from chartgen.preflight.cluster.reader import list_items
+from chartgen.preflight.cluster.snapshot import HelmOwner, KubernetesObject, Unreadable
+
+
+class HelmRelease(NamedTuple):
+    """A Helm release that exists in the cluster."""
+
+    # the number and status of the last revision, such as `deployed`, `failed` or `pending-upgrade`
+    revision: int = 1
+    status: str = "deployed"
+    # the remaining fields describe the deployed revision, or the last revision if none is deployed
+    chart_yaml: Mapping[str, Any] = {}
+    # the objects, without hooks
+    objects: tuple[KubernetesObject, ...] = ()
+    # the values that the user passed to Helm
+    values: Mapping[str, Any] = {}
+    # the values.yaml of the chart
+    chart_values: Mapping[str, Any] = {}
+    # None if no revision has succeeded
+    deployed_revision: int | None = 1
+    # true if Helm 4 installed the release; an upgrade keeps the apply method
+    uses_server_side_apply: bool = False
 
 
 def read_helm_release(kubectl: Kubectl, name: str, namespace: str) -> HelmRelease | Unreadable | None:

@@ -1,0 +1,1 @@
+"""Read a cluster through kubectl into a `Snapshot`, and interpret its live objects."""

@@ -1,0 +1,1 @@
+"""Predict which pods an installation creates, where they can run, and what they count against quotas."""

@@ -1,0 +1,1 @@
+"""Read the Secrets that a chart requires, and validate the certificates in them."""

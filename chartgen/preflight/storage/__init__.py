@@ -1,0 +1,1 @@
+"""Find the servers' data, and predict how PVCs will bind to volumes."""
