@@ -146,7 +146,7 @@ def build_values_schema(documents: Mapping[str, Node], consul_version: str) -> N
 
 
 def build_project_schema(documents: Mapping[str, Node]) -> Node:
-    """Build the JSON Schema of `chartgen.yaml`, which has no references."""
+    """Build the JSON Schema of `chartgen.yaml`. It has no `$ref` to resolve."""
     root: Node = _sort_keywords(
         {"$schema": "http://json-schema.org/draft-07/schema#", "$id": BUILD_FILE_SCHEMA_URL, **documents["_chartgen"]}
     )

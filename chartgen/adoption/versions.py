@@ -114,6 +114,9 @@ def apply_kept_defaults(user: Mapping[str, Any], kept: Mapping[KeyPath, Any]) ->
 def _compare_default_images(user: Mapping[str, Any], pin: ChartPin, unknown: Collection[KeyPath]) -> DefaultChanges:
     """Return the running chart's default images to keep, and notes on the images that cannot be kept."""
     consul = consul_versions.get_current_version().name
+    if pin.consul and consul_versions.parse_version_number(pin.consul) > consul_versions.parse_version_number(consul):
+        note = f"The switch downgrades Consul {pin.consul} to {consul}, which can lose data. Omit --consul to avoid it."
+        return DefaultChanges({}, (note,))
     if pin.consul != consul:
         return DefaultChanges(
             {}, (f"The switch is also an upgrade to Consul {consul}; {_describe_upgrade_path(pin)}.",)

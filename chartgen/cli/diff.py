@@ -29,7 +29,7 @@ from chartgen.findings import Finding, Rejected
 from chartgen.project import BuildFile
 from chartgen.project.build import Build
 from chartgen.project.file_source import DiskFiles, ValuesFiles
-from chartgen.project.states import compile_state
+from chartgen.project.states import compile_release_state
 from chartgen.project.targets import TargetFinder
 from chartgen.publishing import registry
 from chartgen.publishing.next_step import Action, NextStep
@@ -235,10 +235,10 @@ def _load_chart_states(builds: Sequence[Build], selection: Selection) -> tuple[R
     Two charts are both built afresh. A single chart is compared with its newest published version.
     """
     files = ValuesFiles(DiskFiles())
-    new = compile_state(builds[-1], files, selection)
+    new = compile_release_state(builds[-1], files, selection)
     if len(builds) == 2:
         # the same Helm release for both, so that only the charts differ
-        return compile_state(builds[0], files, selection, target=new.target), new
+        return compile_release_state(builds[0], files, selection, target=new.target), new
     archive = registry.find_built_archive(builds[0].output, builds[0].name, builds[0].version)
     return charts.load_chart_state(archive, new.target, with_causes=True), new
 

@@ -27,7 +27,7 @@ from chartgen.project.build import Build
 from chartgen.project.changed import ChangedChart, find_changed_charts
 from chartgen.project.file_source import DiskFiles, ValuesFiles
 from chartgen.project.revision import Revision
-from chartgen.project.states import RevisionTargets, compile_state
+from chartgen.project.states import RevisionTargets, compile_release_state
 from chartgen.target import Target, TargetCandidate, TargetOrigin
 from chartgen.values.inputs import ValuesArguments
 from chartgen.values.user_text import replace_nonprintable
@@ -105,7 +105,7 @@ class _RevisionComparer:
     def _compare_chart(self, build: Build, old: Build | None) -> ChartChange:
         """Summarize how a chart differs from `old`, its build at the revision. Compile errors are recorded."""
         try:
-            new_state = compile_state(
+            new_state = compile_release_state(
                 self._revision_targets.prepare_new_build(build, old), self._files, self._selection
             )
         except Rejected as rejected:
@@ -137,7 +137,7 @@ class _RevisionComparer:
         old_paths = {path: None if self._revision.is_unversioned(path) else path for path in paths}
         with self._revision.check_out(old_paths) if paths else nullcontext():
             name = f"{old.name} at {self._since}"
-            state = compile_state(old._replace(strict=False), self._old_files, self._selection, name=name)
+            state = compile_release_state(old._replace(strict=False), self._old_files, self._selection, name=name)
         if not old.strict:
             return state
         errors = [finding for finding in state.findings if finding.weight == "harmful"]

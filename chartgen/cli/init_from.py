@@ -79,9 +79,21 @@ def _describe_overridden_pin(deployment: Deployment, version: str) -> list[str]:
     span = deployment.chart_version_span or deployment.span
     return [
         f"warning: {span.source}:{span.line} pins chart {pinned}, but the steps below assume chart {version}.",
+        *_suggest_pin_resolution(deployment, pinned, version),
+        "",
+    ]
+
+
+def _suggest_pin_resolution(deployment: Deployment, pinned: str, version: str) -> list[str]:
+    """Return the lines that say what to do if the release runs the pinned chart instead of `version`."""
+    if filter_versions(f">{resolve_pin(version).version}", [resolve_pin(pinned).version]):
+        return [
+            f"If the release runs chart {pinned}, these steps will downgrade it.",
+            "Delete the generated files, and run this command again without --chart-version.",
+        ]
+    return [
         f"If the release runs chart {pinned}, upgrade it with the official chart first. For the upgrade path, run:",
         f"  chartgen check {shlex.quote(deployment.span.source)}",
-        "",
     ]
 
 

@@ -180,7 +180,7 @@ def _prepare_rule_facts(checked: CheckResult) -> Facts:
     return Facts(schema.create_values_view(complete, checked.invalid_paths, written.reads), written)
 
 
-def check_patches(checked: CheckResult, options: Options) -> CheckResult:
+def check_patches_for_secrets(checked: CheckResult, options: Options) -> CheckResult:
     """Return the result with warnings about plaintext secrets in patch files added."""
     return checked.with_findings(
         finding for file in _list_patch_sources(options) for finding in plain_secrets.check_patches_for_secrets(file)

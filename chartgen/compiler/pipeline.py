@@ -73,7 +73,7 @@ def _validate_values(merged: values.MergedValues, loaded: LoadedValues, options:
     """Validate keys and types, then run the rules, which rely on both."""
     checked = checks.validate_schema(merged, loaded, options)
     checked = checks.run_rules(checked)
-    return checks.check_patches(checked, options)
+    return checks.check_patches_for_secrets(checked, options)
 
 
 def _build_chart(checked: CheckResult, options: Options) -> CheckResult:

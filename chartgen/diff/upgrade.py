@@ -1,4 +1,4 @@
-"""Assess an upgrade from one state to another, including whether it needs more than `helm upgrade`.
+"""Assess an upgrade between two release states, including any steps needed besides `helm upgrade`.
 
 The steps for reaching a newer Consul version come from the rows of `schema/_upgrades.yaml` that apply to the values.
 """

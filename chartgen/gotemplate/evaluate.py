@@ -231,7 +231,7 @@ class Evaluator:
                 if name in _HELM_ONLY_FIELDS.get(parent_path, ()):
                     raise NotEvaluableError(f".{'.'.join((*parent_path, name))} is only known at install time")
                 self.missing.append((operand.names[: depth + 1], operand.at))
-        return self._convert_value(value) if operand.names[0] == "Values" else value
+        return self._convert_to_go_value(value) if operand.names[0] == "Values" else value
 
-    def _convert_value(self, value: Any) -> Any:
+    def _convert_to_go_value(self, value: Any) -> Any:
         return convert_to_go(value)

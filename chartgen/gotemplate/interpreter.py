@@ -132,7 +132,7 @@ class _ChartInterpreter(Evaluator):
             raise NotEvaluableError("the variable is undefined or is declared inside parentheses")
         return Evaluator._evaluate_operand(self, operand, dot)
 
-    def _convert_value(self, value: Any) -> Any:
+    def _convert_to_go_value(self, value: Any) -> Any:
         # these values are already merged, and Helm keeps a null that removes no default
         return convert_to_go(value, in_list=True)
 

@@ -18,6 +18,10 @@ class AutoJoinSyntaxError(ValueError):
     """Raised when the agent cannot parse an auto-join string. The message starts at the invalid entry."""
 
 
+class DuplicateAutoJoinKeyError(AutoJoinSyntaxError):
+    """Raised when an auto-join string repeats a key. The message is the key."""
+
+
 def parse_auto_join(text: str) -> dict[str, str]:
     """Parse an auto-join string, or return {} for a plain address. Raise `AutoJoinSyntaxError` if it is invalid."""
     # the agent looks for this substring at any position
@@ -27,8 +31,10 @@ def parse_auto_join(text: str) -> dict[str, str]:
     position, text = 0, text.strip()
     while position < len(text):
         entry = _ENTRY.match(text, position)
-        if entry is None or _unquote(entry[1]) in pairs:
+        if entry is None:
             raise AutoJoinSyntaxError(text[position:].strip())
+        if _unquote(entry[1]) in pairs:
+            raise DuplicateAutoJoinKeyError(_unquote(entry[1]))
         pairs[_unquote(entry[1])] = _unquote(entry[2])
         position = entry.end()
     return pairs

@@ -57,7 +57,7 @@ def list_annotation_completions(text: DocumentText, offset: int) -> list[lsp.Com
         rest = re.sub(r"""^\w*["']?""", "", after)
         edit_range = text.to_range(offset - len(match["typed"]), offset + len(after) - len(rest))
         return [
-            _make_value_item(value, match, edit_range)
+            _make_value_completion(value, match, edit_range)
             for entry in _list_local_annotations(lines, row, len(match["indent"]))
             if entry.key == match["key"]
             for value in entry.type.choices or entry.type.suggestions
@@ -114,7 +114,7 @@ def _make_key_item(entry: Annotation, edit_range: lsp.Range, *, has_colon: bool)
     )
 
 
-def _make_value_item(value: str, line: re.Match[str], edit_range: lsp.Range) -> lsp.CompletionItem:
+def _make_value_completion(value: str, line: re.Match[str], edit_range: lsp.Range) -> lsp.CompletionItem:
     quote = line["typed"][:1] if line["typed"].startswith(("'", '"')) else ""
     return lsp.CompletionItem(
         value,

@@ -15,7 +15,7 @@ from chartgen.target import Target, TargetCandidate, TargetOrigin
 from chartgen.values import source
 
 
-def compile_state(
+def compile_release_state(
     build: Build, files: ValuesFiles, selection: Selection, *, name: str = "", target: Target | None = None
 ) -> ReleaseState:
     """Compile a build into a release state for `target`, which defaults to the build's target.

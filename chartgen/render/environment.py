@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 _METHODS = frozenset(("get", "items", "keys", "values", "update", "pop"))
 
 
-class _OperatorCodeGenerator(CodeGenerator):
+class _JinjaOperatorCodeGenerator(CodeGenerator):
     """A code generator that compiles `or`, inline `if` and `~` to calls of environment functions.
 
     Those functions can also accept install-time values. `~` concatenates as Helm does: `true` instead of "True", and ""
@@ -85,7 +85,7 @@ class _OperatorCodeGenerator(CodeGenerator):
 class ValuesEnvironment(jinja2.Environment):
     """A Jinja environment in which `a.b` reads the key `b` of a map, even if `b` is also a method name."""
 
-    code_generator_class = _OperatorCodeGenerator
+    code_generator_class = _JinjaOperatorCodeGenerator
     # a built-in function, so it does not become a method
     call_function: Any = operator.call
     concatenate = staticmethod(concatenate_strings)

@@ -479,6 +479,10 @@ def auto_join_finds_nothing(values: Values, facts: Facts) -> Iterator[RuleFindin
     for path, text in _iter_join_addresses(values, facts, "client.join"):
         try:
             namespace = auto_join.get_search_namespace(auto_join.parse_auto_join(text))
+        except auto_join.DuplicateAutoJoinKeyError as key:
+            message = f"agents will find no servers: the auto-join string specifies {key} twice"
+            yield RuleFinding(message, (path,), "remove one of them")
+            continue
         except auto_join.AutoJoinSyntaxError as rest:
             yield RuleFinding(
                 f"agents will find no servers: cannot parse {rest} in the auto-join string",

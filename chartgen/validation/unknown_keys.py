@@ -307,7 +307,7 @@ def _find_intended_key(key: _UnknownKey) -> _KeyCandidate | None:
 
 
 def _match_dotted_key(key: _UnknownKey) -> _KeyCandidate | None:
-    """Match a key such as `server.replicas`, which is a path in a flag but not in a file."""
+    """Match a dotted key such as `server.replicas`, which works with `--set` but not in a values file."""
     path = (*key.parent, *key.name.split("."))
     node = nodes.find_documented_node(path, key.agent_config_path) if "." in key.name else None
     return _KeyCandidate(path, node, key.value, is_certain=True) if node is not None else None

@@ -109,3 +109,9 @@ def test_init_warns_if_the_chart_version_contradicts_the_pin(run, pin, is_warned
         {"main.tf": format_helm_release("", version=pin)}, "init --from . out/values.yaml --chart-version 2.0.3"
     )
     assert (f"pins chart {pin}" in text) == is_warned
+
+
+@pytest.mark.parametrize("option", ["--chart-version 1.8.16", "--consul 1.21"])
+def test_init_warns_about_a_downgrade(run, option):
+    _, text = run({"main.tf": format_helm_release("", version="2.0.3")}, f"init --from . out/values.yaml {option}")
+    assert "downgrade" in text and "upgrade it" not in text and "also an upgrade" not in text

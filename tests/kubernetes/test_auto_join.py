@@ -62,7 +62,6 @@ def test_auto_join_string_is_parsed(text: str, entries: dict[str, str]) -> None:
         ("provider=k8s label_selector=app=consul", "label_selector=app=consul"),
         ("provider=k8s label_selector=a in (b, c)", "in (b, c)"),
         ('provider=k8s namespace="consul', 'namespace="consul'),
-        ("provider=k8s provider=aws", "provider=aws"),
         ("provider=", "provider="),
     ],
 )
@@ -70,6 +69,11 @@ def test_malformed_string_is_rejected(text: str, rest: str) -> None:
     with pytest.raises(auto_join.AutoJoinSyntaxError) as found:
         auto_join.parse_auto_join(text)
     assert str(found.value) == rest
+
+
+def test_repeated_key_is_named() -> None:
+    with pytest.raises(auto_join.DuplicateAutoJoinKeyError, match=r"^namespace$"):
+        auto_join.parse_auto_join("provider=k8s namespace=a namespace=b")
 
 
 def test_permissions_are_granted_where_agents_list_pods() -> None:

@@ -33,7 +33,7 @@ def adopt_equivalent_objects(
     whose ConfigMap changed must restart, so its old object is not kept either.
     """
     live_by_identity = {get_identity(live_object, baseline.namespace): live_object for live_object in baseline.objects}
-    installed = [_resolve_object(rendered, evaluate) for rendered in documents]
+    installed = [_evaluate_object_placeholders(rendered, evaluate) for rendered in documents]
     # the equivalent baseline objects, by the index of their document
     equivalent: dict[int, Mapping[str, Any]] = {}
     changed_maps: set[str] = set()
@@ -71,7 +71,7 @@ def adopt_equivalent_objects(
     return tuple(updated), PreservedBaselineObjects(baseline.release, baseline.namespace, objects, digest, len(adopted))
 
 
-def _resolve_object(rendered: Document, evaluate: ExpressionEvaluator) -> dict[str, Any]:
+def _evaluate_object_placeholders(rendered: Document, evaluate: ExpressionEvaluator) -> dict[str, Any]:
     """Return a document's object with its placeholders evaluated.
 
     If a template needs Helm, the placeholders are left in place, so that the object matches no live object.

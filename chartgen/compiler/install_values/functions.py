@@ -161,7 +161,7 @@ def _make_structure_expression(kind: str) -> Callable[[InstallValue], str]:
     return lambda value: f'(include "consul.structure" (list $ {value.go} "{kind}") | fromJson | dig "v" nil)'
 
 
-def extend_functions(original: Mapping[str, Any]) -> dict[str, Any]:
+def wrap_functions_for_install_values(original: Mapping[str, Any]) -> dict[str, Any]:
     """Return replacements for the template functions that also accept install-time values."""
     # copy it, because the caller updates this same dict with the result
     original = dict(original)

@@ -50,7 +50,7 @@ class InstallTimeEnvironment(environment.ValuesEnvironment):
     format_output = staticmethod(format_template_output)
 
     def extend_context(self, usual: Mapping[str, Any]) -> Mapping[str, Any]:
-        return functions.extend_functions(usual)
+        return functions.wrap_functions_for_install_values(usual)
 
     def getattr(self, obj: Any, attribute: str) -> Any:
         if attribute == "update" and type(obj) is dict:

@@ -38,7 +38,9 @@ def report_outdated_chart(pin: ChartPin, checked: CheckResult, spans: tuple[Span
     effective = checked.merged.effective
     images = {key: str(_get_dotted_value(effective, key)) for key in _list_image_keys(checked, pin)}
     unassessed = [
-        key for key, image in images.items() if not _is_versioned_consul_image(image) or _is_value_unknown(key, checked)
+        key
+        for key, image in images.items()
+        if not _is_versioned_consul_image(image) or _is_value_invalid_or_unreadable(key, checked)
     ]
     assessed = {key: image for key, image in images.items() if key not in unassessed}
     vulnerabilities = _find_vulnerabilities(assessed, effective)
@@ -80,7 +82,7 @@ def _is_versioned_consul_image(image: str) -> bool:
     return is_consul_image and parse_minor_version(image_name.get_tag(image)) != UNKNOWN_VERSION
 
 
-def _is_value_unknown(key: str, checked: CheckResult) -> bool:
+def _is_value_invalid_or_unreadable(key: str, checked: CheckResult) -> bool:
     return not checked.invalid_paths.isdisjoint(tree.iter_ancestors(tuple(key.split("."))))
 
 
@@ -91,7 +93,7 @@ def _list_image_keys(checked: CheckResult, pin: ChartPin) -> list[str]:
         f"{section}.image" for section in ("server", "client") if _is_key_enabled(effective, f"{section}.enabled")
     ]
     agents = [
-        key if _get_dotted_value(effective, key) or _is_value_unknown(key, checked) else "global.image"
+        key if _get_dotted_value(effective, key) or _is_value_invalid_or_unreadable(key, checked) else "global.image"
         for key in overrides
     ]
     dataplane = [_DATAPLANE] if _is_key_enabled(effective, "connectInject.enabled") else []

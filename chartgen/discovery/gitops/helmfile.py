@@ -178,9 +178,9 @@ class _HelmfileRelease:
         for secret in self._entry.get("secrets").items:
             yield build_unknown_layer(secret.value_span, "the file is encrypted")
         for item in (*self._expand_templates(self._entry.get("setTemplate")).items, *self._entry.get("set").items):
-            yield from _read_assignment(item, is_string=False)
+            yield from _read_set_entry(item, is_string=False)
         for item in self._entry.get("setString").items:
-            yield from _read_assignment(item, is_string=True)
+            yield from _read_set_entry(item, is_string=True)
 
     def _iter_unknown_layers(self) -> Iterator[Layer]:
         """Yield an unknown layer for each unevaluated template expression that may add values to the release."""
@@ -203,7 +203,7 @@ class _HelmfileRelease:
             yield read_file_layer(self._repository, name, path.value_span)
 
 
-def _read_assignment(item: YamlCursor, *, is_string: bool) -> Iterator[Layer]:
+def _read_set_entry(item: YamlCursor, *, is_string: bool) -> Iterator[Layer]:
     """Yield the layer for a `set` or `setString` entry, or nothing if the entry's value is empty."""
     value, items = item.get("value"), item.get("values")
     if value.unknown or value.text:

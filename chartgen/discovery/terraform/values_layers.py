@@ -69,7 +69,7 @@ def _has_branch_dependent_nesting(variants: Sequence[Layer]) -> bool:
 def _add_branch(base: Layer, variant: Layer, reason: str) -> Layer:
     """Return `base` with each value that differs in `variant` marked as unknown."""
     data, unknown = base.source.data, {entry.path: entry for entry in base.unknown}
-    for entry in (*variant.unknown, *_iter_branch_dependent_values(data, variant, reason, unknown)):
+    for entry in (*variant.unknown, *_iter_condition_dependent_values(data, variant, reason, unknown)):
         unknown.setdefault(entry.path, entry)
         for path in tree.iter_ancestors(entry.path):
             # without its branch, the parent of a guarded key is null
@@ -83,7 +83,7 @@ def _add_branch(base: Layer, variant: Layer, reason: str) -> Layer:
     return base._replace(source=source, unknown=tuple(unknown.values()))
 
 
-def _iter_branch_dependent_values(
+def _iter_condition_dependent_values(
     data: object, variant: Layer, reason: str, unknown: Collection[KeyPath]
 ) -> Iterator[Unknown]:
     """Yield an `Unknown` for each value in `variant` that differs from `data` and is not already unknown."""
