@@ -8,6 +8,7 @@ from chartgen.findings import Finding
 from chartgen.mesh import runner
 from chartgen.mesh.check import Check, index_checks
 from chartgen.mesh.context import Installation
+from chartgen.mesh.loader import load_manifests
 from chartgen.report import text as text_report
 from chartgen.schema import bundled_paths, consul_versions
 
@@ -27,9 +28,20 @@ def check_case(code: str, file: str = "manifests.yaml") -> list[Finding]:
     for version in reversed(consul_versions.load_supported_versions()):
         target = Options(consul=version).resolve_target(loaded.sources)
         installation = Installation.from_sources(loaded.sources, target)
-        if findings := [finding for finding in runner.check_text(text, installation) if finding.code == code]:
+        if findings := [finding for finding in _check_example(code, text, installation) if finding.code == code]:
             return findings
     return []
+
+
+def _check_example(code: str, text: str, installation: Installation) -> list[Finding]:
+    """Return the findings of manifests, as the resources of the test case's kustomization if it has one."""
+    kustomization = CASES / code / "kustomization.yaml"
+    if not kustomization.is_file():
+        return runner.check_text(text, installation)
+    files = {kustomization.name: kustomization.read_text(encoding="utf-8"), "manifests.yaml": text}
+    return [
+        finding for _, finding in runner.check_groups(load_manifests(files, files.get).groups, installation).findings
+    ]
 
 
 def render_check_page(check: Check) -> str:

@@ -94,7 +94,11 @@ def check_discovered_projects(
         layers |= chart_files
         checked += [found] if found else []
     covered = layers | deployments.own_files
-    files = [file for file in search_result.files if file in paths or Path(file).resolve() not in covered]
+    # a file that was passed is not checked again as a discovered file
+    covered |= {Path(path).resolve() for path in paths}
+    files = [
+        file for file in dict.fromkeys(search_result.files) if file in paths or Path(file).resolve() not in covered
+    ]
     return DirectoryResult(files, findings, bool(layers), checked, search_result.manifest_directories)
 
 

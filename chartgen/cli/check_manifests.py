@@ -20,6 +20,7 @@ from chartgen.project import BuildFile
 from chartgen.project import manifests as project_manifests
 from chartgen.project.entries import expand_charts
 from chartgen.project.targets import TargetFinder
+from chartgen.values import tree
 from chartgen.values.inputs import LoadedValues, ValuesArguments
 
 
@@ -36,14 +37,23 @@ def check_subject_manifests(
     if subjects.manifests:
         manifests = manifest_files.load_paths(subjects.manifests)
         results.findings += apply_strictness(results.add(manifests, against, options.selection), strict=options.strict)
+    has_passed_values = bool(subjects.charts) or any(file in paths for file in subjects.files)
+    # with injection by default, a workload is in the mesh even if its manifest does not mention Consul
+    only_mesh = not (has_passed_values and all(map(_injects_by_default, against)))
+    if subjects.discovered_manifests and not has_passed_values:
+        results.discovered_values = [*subjects.files, *(deployment.span.source for deployment in subjects.deployments)]
     for repository, names in subjects.discovered_manifests:
         unchecked = [
             name for name in names if not results.object_counts or Path(name).resolve() not in results.object_counts
         ]
-        manifests = load_manifests(unchecked, repository.read_text, only_mesh=True)
+        manifests = load_manifests(unchecked, repository.read_text, only_mesh=only_mesh)
         shared = [installations.intersect_installations(against)]
         results.advisories += map(mesh_findings.downgrade_to_warning, results.add(manifests, shared, options.selection))
     return results
+
+
+def _injects_by_default(installation: Installation) -> bool:
+    return tree.get_value(installation.effective, ("connectInject", "default")) is True
 
 
 def _check_values(loaded: LoadedValues, options: Options) -> list[Finding]:

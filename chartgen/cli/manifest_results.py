@@ -9,7 +9,7 @@ from typing import Any
 from chartgen.cli.output import Output
 from chartgen.compiler import mesh_findings
 from chartgen.compiler.selection import Selection
-from chartgen.findings import Finding, apply_strictness
+from chartgen.findings import Finding, apply_strictness, truncate_text
 from chartgen.mesh import files as manifest_files
 from chartgen.mesh.context import Installation
 from chartgen.mesh.loader import ManifestSet
@@ -32,6 +32,8 @@ class ManifestResults:
     templates: dict[str, None] = field(default_factory=dict)
     skipped_checks: set[str] = field(default_factory=set)
     has_values: bool = False
+    # the files with the values that a search found, which may be unrelated to the manifests that it found
+    discovered_values: Sequence[str] = ()
 
     def add(self, manifests: ManifestSet, against: Sequence[Installation], selection: Selection) -> list[Finding]:
         """Check and count manifests, and return their findings."""
@@ -68,6 +70,9 @@ class ManifestResults:
             )
             output.info(f"skipped {_count(len(self.skipped_checks), 'manifest check')} that would need {reason}")
             output.detail("\n".join(f"  {code}" for code in sorted(self.skipped_checks)))
+        if self.advisories and self.discovered_values:
+            names = truncate_text(", ".join(dict.fromkeys(self.discovered_values)))
+            output.info(f"discovered manifests were checked against the values in {names}")
         if self.advisories:
             output.info("warnings about discovered manifests never fail the command; to enforce them, pass the files")
 

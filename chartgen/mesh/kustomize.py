@@ -96,8 +96,9 @@ class KustomizeBuilder:
         self, kustomization: Kustomization, objects: list[MeshObject], parents: tuple[str, ...] = ()
     ) -> list[MeshObject]:
         """Return `objects` and the kustomization's resources, with its components, patches and metadata applied."""
-        resources = (object_ for name in kustomization.list_paths("bases", "resources") for object_ in self.build(name))
-        objects = [*dict.fromkeys((*objects, *resources))]
+        names = kustomization.list_paths("bases", "resources")
+        resources = (object_ for name in names for object_ in self.build(name))
+        objects = [*_mark_duplicates(dict.fromkeys((*objects, *resources)), {*names})]
         for name in kustomization.list_paths("components"):
             if name not in parents and (component := self.find_kustomization(name)):
                 objects = self._apply(component, objects, (*parents, name))
@@ -132,6 +133,25 @@ class KustomizeBuilder:
             )
             objects = [object_ for object_ in patched if object_ is not None] if patch else objects
         return objects
+
+
+def _mark_duplicates(objects: Iterable[MeshObject], listed_files: set[str]) -> Iterator[MeshObject]:
+    """Yield the objects, marking those that the listed files repeat.
+
+    Objects of nested kustomizations are not compared, because those may rename them in ways that are not emulated.
+    """
+    first_objects: dict[tuple[str, ...], MeshObject] = {}
+    for object_ in objects:
+        first = object_
+        if object_.document and object_.document.name in listed_files and object_.written is None:
+            identity = (str(object_.get("apiVersion")), object_.kind, object_.namespace or "default", object_.name)
+            first = first_objects.setdefault(identity, object_) if object_.get("metadata", "name") else object_
+        if first is object_:
+            yield object_
+        else:
+            duplicate = object_.derive(object_.data)
+            duplicate.duplicate_of = first
+            yield duplicate
 
 
 def _get_implied_target(patch: Any) -> Mapping[str, Any]:

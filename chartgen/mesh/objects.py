@@ -41,6 +41,7 @@ class MeshObject:
     __slots__ = (
         "data",
         "document",
+        "duplicate_of",
         "group",
         "is_incomplete",
         "kind",
@@ -76,6 +77,8 @@ class MeshObject:
         self.patch_entries: tuple[PatchEntry, ...] = ()
         # whether kustomize changes the object in further, unknown ways
         self.is_incomplete = False
+        # an earlier object with the same identity in the files that one kustomization lists
+        self.duplicate_of: MeshObject | None = None
 
     def derive(
         self, data: Mapping[str, Any], patch: Document | None = None, *, is_incomplete: bool = False
@@ -84,7 +87,7 @@ class MeshObject:
         derived = MeshObject(data, self.document, self.root)
         derived.written, derived.is_incomplete = self.written or self, self.is_incomplete or is_incomplete
         derived.patches = (*self.patches, patch) if patch else self.patches
-        derived.patch_entries = self.patch_entries
+        derived.patch_entries, derived.duplicate_of = self.patch_entries, self.duplicate_of
         return derived
 
     @property

@@ -1,13 +1,14 @@
 """Read the objects in the text of a manifest file."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from itertools import pairwise
 from typing import Any, NamedTuple
 
 from chartgen.discovery import declarations
-from chartgen.findings import Finding, KeyPath, Rejected
+from chartgen.findings import Finding, KeyPath, Rejected, Span
 from chartgen.mesh.documents import Document
 from chartgen.mesh.objects import MeshObject
 
@@ -17,6 +18,9 @@ _JSON_DOCUMENT_START = re.compile(r"(?<=\}\n)\{")
 # Vault's annotations hold Go templates too, so braces alone make a template only of a file that is not valid YAML
 _HELM_EXPRESSION = re.compile(r"""\{\{[^{}\n]*(?:\.(?:Values|Release|Chart)\b|\b(?:include|template) ")""")
 _TEMPLATE_SYNTAX = re.compile(r"\{\{|\{%|[$%]\{|<%")
+_VARIABLE = re.compile(r"\$\{[^{}\n]*\}")
+# a variable at the start of a line may expand to any number of keys
+_LEADING_VARIABLE = re.compile(r"^[ \t]*\$\{", re.MULTILINE)
 
 
 class ManifestFile(NamedTuple):
@@ -44,10 +48,32 @@ def read_manifests(name: str, text: str) -> ManifestFile:
             objects += _iter_objects(document.parse().data, document, ())
             documents.append(document)
         except Rejected as rejected:
-            if _TEMPLATE_SYNTAX.search(document.text):
+            has_template_syntax = _TEMPLATE_SYNTAX.search(document.text)
+            errors = _find_errors_after_substitution(document) if has_template_syntax else rejected.diagnostics
+            if not errors:
                 return ManifestFile(name, is_template=True)
-            findings += rejected.diagnostics
+            findings += errors
     return ManifestFile(name, tuple(objects), tuple(findings), tuple(documents))
+
+
+def _find_errors_after_substitution(document: Document) -> Sequence[Finding]:
+    """Return the syntax errors that remain when each `${NAME}` is replaced, or none if rendering may resolve them."""
+    text = _VARIABLE.sub("x", document.text)
+    if _TEMPLATE_SYNTAX.search(text) or _LEADING_VARIABLE.search(document.text):
+        return ()
+    try:
+        replace(document, text=text).parse()
+    except Rejected as rejected:
+        is_doubtful = any(_is_near_variable(document, span) for error in rejected.diagnostics for span in error.spans)
+        return () if is_doubtful else rejected.diagnostics
+    return ()
+
+
+def _is_near_variable(document: Document, span: Span) -> bool:
+    """Return whether a location's line or the line before it has a variable, not counting blank lines and comments."""
+    lines = document.text.split("\n")[: span.line - document.line_offset]
+    content = [line for line in lines if line.strip() and not line.lstrip().startswith("#")]
+    return any(map(_VARIABLE.search, content[-2:]))
 
 
 def has_objects(text: str) -> bool:

@@ -111,9 +111,7 @@ class _CheckRunner:
                 certain_paths &= {problem.path for problem in self._list_problems(check, object_)}
         for problem in problems:
             if problem.path not in certain_paths or not self.installation.is_supported:
-                advice = "for another version, pass --consul"
-                advice = advice if self.installation.is_supported else "not verified for the pinned chart version"
-                hint = f"{problem.hint} (this assumes Consul {target.consul}; {advice})".lstrip()
+                hint = f"{problem.hint} ({_describe_assumption(self.installation)})".lstrip()
                 problem = problem._replace(is_uncertain=True, hint=hint)
             yield make_finding(check.code, self._choose_weight(check, object_, problem), object_, problem)
 
@@ -138,6 +136,15 @@ class _CheckRunner:
             or any(other.is_incomplete or _can_be_unrelated(object_, other) for other, _ in problem.related)
         )
         return "unwise" if is_doubtful else check.weight
+
+
+def _describe_assumption(installation: Installation) -> str:
+    """Return the note for a finding that may not hold for the installed Consul version."""
+    assumption = f"this finding assumes Consul {installation.target.consul}"
+    if installation.is_supported:
+        return f"{assumption}; for another version, pass --consul"
+    version = installation.old_chart_version
+    return f"{assumption} and is not verified for {f'chart {version}' if version else 'the pinned chart version'}"
 
 
 def _find_previous_consul_version(chart_version: str | None) -> str | None:

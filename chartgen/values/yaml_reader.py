@@ -104,7 +104,7 @@ class YamlReader:
             raise Rejected(yaml_errors.diagnose_syntax_error(text, error)) from None
         except (YAMLError, ValueError) as error:
             message = f"invalid YAML: {str(error).splitlines()[0]}"
-            span = text.locate_pattern("[\x00-\x08\x0b\x0c\x0e-\x1f\x7f]")
+            span = text.locate_pattern("[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x84\x86-\x9f\ufffe\uffff]")
             reject("yaml-syntax", message, text.name, spans=(span,))
         return self._root
 

@@ -228,3 +228,38 @@ def test_search_checks_a_gateway_of_consuls_class() -> None:
     gateway = "apiVersion: gateway.networking.k8s.io/v1alpha2\nkind: Gateway\nmetadata: {name: edge}\n"
     write_files({"gateway.yaml": f"{gateway}spec: {{gatewayClassName: consul}}\n", "app.yaml": TYPO})
     assert "warning resource-kind-unknown gateway.yaml:1" in check(".")[1]
+
+
+def test_values_inside_the_passed_directory_are_checked_once_and_apply_to_all_pods() -> None:
+    pod = "apiVersion: v1\nkind: Pod\nmetadata: {name: debug}\nspec: {containers: [{name: a, image: a}]}\n"
+    values = "connectInject: {default: true}\nserver: {replicas: 2}\n"
+    write_files(
+        {"k8s/consul-values.yaml": values, "k8s/pod.yaml": pod, "k8s/proxy.yaml": make_resource("Mesh", "mesh")}
+    )
+    for name in ("k8s/consul-values.yaml", "./k8s/consul-values.yaml"):
+        codes = [finding.split()[1] for finding in check(name, "k8s")[1]]
+        assert codes.count("server-replicas-even") == codes.count("pod-service-missing") == 1
+
+
+def test_summary_names_the_discovered_values() -> None:
+    write_files({"apps/web.yaml": OTHER_ACCOUNT})
+    assert "checked against the values in values.yaml" in run_chartgen("check", ".").stderr
+
+
+def test_gateway_api_version_is_unchecked_if_the_crd_is_not_the_charts() -> None:
+    route = "apiVersion: gateway.networking.k8s.io/v1alpha2\nkind: HTTPRoute\nmetadata: {name: web}\nspec: {}\n"
+    crd = "apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\n"
+    write_files({"route.yaml": route, "crd.yaml": f"{crd}metadata: {{name: httproutes.gateway.networking.k8s.io}}\n"})
+    warning = "warning resource-kind-unknown route.yaml:1"
+    assert warning in check("values.yaml", "route.yaml")[1]
+    assert warning not in check("values.yaml", "route.yaml", "crd.yaml")[1]
+    assert warning not in check("--chart-version", "0.49.1", "values.yaml", "route.yaml")[1]
+
+
+@pytest.mark.parametrize(("version", "advice"), [("0.49.1", "/quitquitquit"), ("1.4.3", ":20600/graceful_shutdown")])
+def test_hint_for_a_job_fits_the_pinned_chart(version: str, advice: str) -> None:
+    job = make_deployment("web").replace("apps/v1", "batch/v1").replace("Deployment", "Job")
+    write_files({"values.yaml": "connectInject: {enabled: true}\n", "job.yaml": job})
+    report = run_chartgen("check", "--format", "json", "--chart-version", version, "values.yaml", "job.yaml").stdout
+    (hint,) = (item["hint"] for item in json.loads(report)["diagnostics"] if item["code"] == "job-never-completes")
+    assert advice in hint and f"not verified for chart {version}" in hint

@@ -52,7 +52,7 @@ def test_assumed_consul_version_is_stated_on_the_line_of_the_hint(run):
     _, text = run(
         {"main.tf": format_helm_release("", version="*"), "apps/grant.yaml": route}, "check . apps/grant.yaml"
     )
-    assert "(this assumes Consul" in text and "\ufffd" not in text
+    assert "(this finding assumes Consul" in text and "\ufffd" not in text
 
 
 @pytest.mark.parametrize(("enabled", "expected"), [("true", 1), ("false", 0)])

@@ -114,3 +114,38 @@ def test_text_that_another_tool_replaces_is_not_checked() -> None:
         check_files({"a.yaml": make_deployment("web", connect_service_upstreams="${UPSTREAMS}") + make_service("web")})
         == []
     )
+
+
+@pytest.mark.parametrize(
+    ("text", "is_template"),
+    [
+        ("hosts:\n- *.example.com\n# ${X}\n", False),
+        ("script: echo ${HOME}\nport: 80\nhosts:\n- *.example.com\n", False),
+        ("hosts: [${HOST}]\n", True),
+        ("a: 1\n${KEYS}\n  b: 2\n  c: 3\n", True),
+        ("a: ${ANCHOR}\n\n  b: 2\n", True),
+        ("a: ${jsonencode({\nb = 1\n})}\n", True),
+        ("{% if a %}\nb: 1\n{% endif %}\n", True),
+    ],
+)
+def test_invalid_yaml_is_a_template_only_if_rendering_may_repair_it(text: str, is_template: bool) -> None:
+    files = {"a.yaml": HTTP + ROUTER + text}
+    (file,) = load_manifests(files, files.get).files
+    assert file.is_template == is_template
+    assert [finding.code for finding in file.findings] == ([] if is_template else ["yaml-syntax"])
+
+
+def test_control_character_is_located() -> None:
+    files = {"a.yaml": HTTP + ROUTER + "a: b\x9c\n"}
+    (file,) = load_manifests(files, files.get).files
+    assert [(error.spans[0].line, error.spans[0].column) for error in file.findings] == [(13, 5)]
+
+
+def test_object_that_a_kustomization_lists_twice_is_an_error() -> None:
+    files = {"a/web.yaml": HTTP, "b/web.yaml": HTTP, "kustomization.yaml": "resources: [a/web.yaml, b/web.yaml]\n"}
+    assert check_files(files) == ["error kustomize-duplicate b/web.yaml:5"]
+
+
+def test_base_of_two_overlays_in_one_kustomization_is_no_duplicate() -> None:
+    files = {**OVERLAYS, "kustomization.yaml": "resources: [dev, prod]\n"}
+    assert not any("kustomize-duplicate" in finding for finding in check_files(files))

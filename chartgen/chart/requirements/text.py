@@ -1,9 +1,10 @@
 """Describe a chart's requirements: in one line for `build`, and in full for the chart's README."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 
 from chartgen.chart.requirements import Requirements, SecretRequirement, Volume, Workload
 from chartgen.chart.requirements.commands import format_create_command
+from chartgen.findings.words import join_words
 from chartgen.values.user_text import format_code_block, format_code_cell
 
 _MAX_SUMMARIZED_SECRETS = 3
@@ -44,11 +45,6 @@ def format_requirements_section(requirements: Requirements) -> str:
         lines += ["", "Create your Secrets before you install. Adjust any file names and words in capitals:", ""]
         lines += format_code_block(commands, "sh")
     return "\n".join(lines) + "\n"
-
-
-def join_words(words: Sequence[str]) -> str:
-    """Join words as in "a, b and c"."""
-    return " and ".join(filter(None, (", ".join(words[:-1]), *words[-1:])))
 
 
 def _describe_storage_class(volume: Volume) -> str:

@@ -143,8 +143,18 @@ def job_never_completes(pod: Pod) -> Iterator[Problem]:
         yield Problem(
             "the Job will not complete unless it stops the sidecar itself",
             pod.get_annotation_path("connect-inject"),
-            f'set the annotation {PREFIX}enable-consul-dataplane-as-sidecar: "true"',
+            _suggest_stopping_sidecar(pod, shutdown_path),
         )
+
+
+def _suggest_stopping_sidecar(pod: Pod, shutdown_path: str) -> str:
+    """Return a way to stop the sidecar that the installed chart version supports."""
+    if pod.context.is_chart_before("1.2.0"):
+        return "end the Job's command with a POST request to http://127.0.0.1:19000/quitquitquit"
+    if pod.context.is_chart_before("1.8.2"):
+        port = pod.get_annotation("sidecar-proxy-lifecycle-graceful-port") or 20600
+        return f"end the Job's command with a POST request to http://127.0.0.1:{port}{shutdown_path}"
+    return f'set the annotation {PREFIX}enable-consul-dataplane-as-sidecar: "true"'
 
 
 @check("warning", is_workload)

@@ -4,13 +4,13 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from chartgen.findings import KeyPath, format_path
+from chartgen.findings.words import join_words
 from chartgen.mesh.check import Problem, check, match_kinds
 from chartgen.mesh.context import MeshContext
 from chartgen.mesh.objects import CONSUL_GROUP, MeshObject
 from chartgen.mesh.resources.chains import index_chains
 from chartgen.mesh.resources.field_rules import list_matches
 from chartgen.mesh.resources.validation import validate_resource
-from chartgen.mesh.resources.wording import join_words
 from chartgen.schema import consul_versions
 from chartgen.values.tree import get_value
 
@@ -52,7 +52,7 @@ def gateway_not_deployed(gateway: MeshObject, context: MeshContext) -> Iterator[
     if name in deployed or gateway.get("spec", "deployment", "enabledDeployment"):
         return
     if deployed:
-        hint = f"rename the resource to {join_words(deployed)}, or add the name to {section}.gateways"
+        hint = f"rename the resource to {join_words(deployed, 'or')}, or add the name to {section}.gateways"
         yield Problem(f"the values deploy no gateway named {name}", _NAME, hint, at_value=True)
     # otherwise terminating-gateways-disabled reports it
     elif gateway.kind == "IngressGateway" or not consul_versions.is_consul_at_least("2.0"):
@@ -70,7 +70,7 @@ def listener_port_not_exposed(gateway: MeshObject, context: MeshContext) -> Iter
     for path, port in _list_fields("listeners[].port", gateway, context):
         if port not in ports:
             hint = "add it to the gateway's service.ports in the Helm values"
-            expected = join_words(ports) if ports else ""
+            expected = join_words(ports, "or") if ports else ""
             yield Problem(f"the gateway's Service has no port {port}", path, hint, expected=expected, at_value=True)
 
 
@@ -91,7 +91,10 @@ def mesh_gateway_not_deployed(resource: MeshObject, context: MeshContext) -> Ite
     for pattern in (*patterns, "peering.peerThroughMeshGateways"):
         for path, value in _list_fields(pattern, resource, context):
             if value in ("local", True) and not context.facts.mesh_gateway:
-                message = f"{format_path(path)} needs a mesh gateway, but the values deploy none"
+                message = (
+                    f"{format_path(path)} needs a mesh gateway for traffic to other datacenters, partitions or peers,"
+                    " but the values deploy none"
+                )
                 yield Problem(message, path, "set meshGateway.enabled to true, unless another release deploys one")
 
 

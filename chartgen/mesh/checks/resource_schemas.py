@@ -3,13 +3,14 @@
 from collections.abc import Iterator
 
 from chartgen.findings import Fix, format_path
+from chartgen.findings.words import join_words
 from chartgen.kubernetes import fields, formats
 from chartgen.mesh.check import Problem, check, is_consul_resource
 from chartgen.mesh.context import MeshContext
 from chartgen.mesh.objects import CONSUL_GROUP, GATEWAY_GROUP, MeshObject
 from chartgen.mesh.resources import definitions
 from chartgen.mesh.resources.validation import find_definition, get_api_version, validate_resource
-from chartgen.mesh.resources.wording import describe_invalid_value, join_words
+from chartgen.mesh.resources.wording import describe_invalid_value
 from chartgen.schema import consul_versions
 from chartgen.schema.suggest import find_closest_name
 
@@ -34,7 +35,7 @@ def resource_kind_unknown(resource: MeshObject, context: MeshContext) -> Iterato
             served = [f"{resource.group}/{version}" for version in definition.schemas]
             message = f"the CRD does not serve the API version {get_api_version(resource)}"
             fix = Fix("replace", ("apiVersion",), served[0]) if len(served) == 1 else None
-            problem = Problem(message, ("apiVersion",), f"use {join_words(served)}", fix, at_value=True)
+            problem = Problem(message, ("apiVersion",), f"use {join_words(served, 'or')}", fix, at_value=True)
             yield _allow_for_newer_crd(problem, resource)
     elif resource.group == CONSUL_GROUP:
         message = f"Consul {consul_versions.get_current_version().name} has no kind {resource.kind}"

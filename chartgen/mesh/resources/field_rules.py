@@ -7,13 +7,14 @@ from typing import Any, Literal, NamedTuple, TypeAlias
 import yaml12
 
 from chartgen.findings import KeyPath, format_path
+from chartgen.findings.words import join_words
 from chartgen.mesh.check import Problem
 from chartgen.mesh.context import MeshContext
 from chartgen.mesh.objects import MeshObject
 from chartgen.mesh.resources.field_functions import FUNCTIONS, Field
 from chartgen.mesh.resources.formats import RULE_FORMATS
 from chartgen.mesh.resources.validation import find_duplicates, validate_resource
-from chartgen.mesh.resources.wording import describe_invalid_choice, describe_invalid_value, join_words
+from chartgen.mesh.resources.wording import describe_invalid_choice, describe_invalid_value
 from chartgen.render import crds
 
 RULES_DIRECTORY = crds.SOURCE_DIRECTORY / "_rules"
@@ -95,7 +96,9 @@ def _select_fields(rule: Rule, spec: Mapping[str, Any]) -> Iterator[tuple[KeyPat
             if _match_condition(rule["unless"], value):
                 continue
             if isinstance(rule["unless"], dict):
-                clause = "".join(f" unless {key} is {join_words(values)}" for key, values in rule["unless"].items())
+                clause = "".join(
+                    f" unless {key} is {join_words(values, 'or')}" for key, values in rule["unless"].items()
+                )
         if "if" in rule:
             if not (matched := _match_condition(rule["if"], value)):
                 continue
@@ -169,13 +172,15 @@ def _check_forbidden(field: Field, names: Sequence[str], _: Rule) -> Iterator[Pr
 
 def _check_at_most_one(field: Field, names: Sequence[str], _: Rule) -> Iterator[Problem]:
     if len(set_names := _list_set_fields(names, field.value)) > 1:
-        message = f"{format_path(field.path)} sets {join_words(set_names, 'and')}, which exclude each other"
+        message = f"{format_path(field.path)} sets {join_words(set_names)}, which exclude each other"
         yield Problem(message, (*field.path, set_names[-1]), "keep only one of them")
 
 
 def _check_at_least_one(field: Field, names: Sequence[str], _: Rule) -> Iterator[Problem]:
     if not _list_set_fields(names, field.value):
-        yield Problem(f"{format_path(field.path)} needs {join_words(names)}", field.path, "set one of these fields")
+        yield Problem(
+            f"{format_path(field.path)} needs {join_words(names, 'or')}", field.path, "set one of these fields"
+        )
 
 
 def _check_exactly_one(field: Field, names: Sequence[str], rule: Rule) -> Iterator[Problem]:

@@ -31,6 +31,7 @@ _SIZE_KEYWORDS: Mapping[type, tuple[str, str]] = {
 }
 # checked separately, or not written by users
 _UNCHECKED_KEYS = ("apiVersion", "kind", "metadata", "status")
+_FIRST_CHART_WITH_GATEWAY_CRDS = "1.2.0"
 
 
 class ValidatedResource(NamedTuple):
@@ -49,6 +50,9 @@ def find_definition(resource: MeshObject, context: MeshContext) -> Definition | 
     definition = definitions.index_definitions().get((resource.group, resource.kind))
     if definition is None or definition.group == CONSUL_GROUP:
         return definition
+    has_own_crd = context.objects.find("CustomResourceDefinition", definition.crd.name, None, "apiextensions.k8s.io")
+    if has_own_crd or context.is_chart_before(_FIRST_CHART_WITH_GATEWAY_CRDS):
+        return None
     is_installed = context.read_if_known(
         lambda: definitions.is_enabled(definition, context) and definition.crd.name not in context.facts.existing_crds
     )

@@ -2,9 +2,9 @@
 
 from collections.abc import Iterator
 
-from chartgen.chart.requirements.text import join_words
 from chartgen.findings import Finding
 from chartgen.findings.hints import Hint, enable, set_to
+from chartgen.findings.words import join_words
 from chartgen.preflight.checklist import check
 from chartgen.preflight.checks.crds import CRD, EXISTING_CRDS_KEY
 from chartgen.preflight.cluster.snapshot import Query, Snapshot

@@ -4,9 +4,9 @@ import re
 from collections.abc import Iterator
 
 from chartgen.chart.requirements import RequiredKey, Volume
-from chartgen.chart.requirements.text import join_words
 from chartgen.findings import Finding
 from chartgen.findings.hints import suggest_command
+from chartgen.findings.words import join_words
 from chartgen.preflight.checklist import check
 from chartgen.preflight.cluster.snapshot import Query, Snapshot
 from chartgen.preflight.installation import Installation

@@ -8,9 +8,9 @@ from collections.abc import Iterator, Sequence
 
 from chartgen.chart.requirements import RequiredKey, SecretRequirement, secrets
 from chartgen.chart.requirements.commands import format_create_command, format_patch_command
-from chartgen.chart.requirements.text import join_words
 from chartgen.findings import Finding, Hint
 from chartgen.findings.hints import suggest_command
+from chartgen.findings.words import join_words
 from chartgen.kubernetes.accessors import get_map
 from chartgen.preflight.checklist import check
 from chartgen.preflight.cluster.snapshot import Query, Snapshot

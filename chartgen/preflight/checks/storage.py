@@ -5,10 +5,10 @@ import shlex
 from collections.abc import Iterator, Sequence
 
 from chartgen.chart.requirements import Volume
-from chartgen.chart.requirements.text import join_words
 from chartgen.chart.requirements.workloads import list_volumes
 from chartgen.findings import Finding
 from chartgen.findings.hints import Hint, set_to, suggest_command
+from chartgen.findings.words import join_words
 from chartgen.kubernetes.accessors import get_map
 from chartgen.kubernetes.formats import parse_quantity
 from chartgen.preflight.checklist import check

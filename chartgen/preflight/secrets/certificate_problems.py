@@ -6,7 +6,7 @@ from typing import Literal, NamedTuple
 
 from cryptography.x509 import Certificate
 
-from chartgen.chart.requirements.text import join_words
+from chartgen.findings.words import join_words
 from chartgen.preflight.secrets import x509
 
 _EXPIRY_NOTICE = timedelta(days=30)
