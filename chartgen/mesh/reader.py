@@ -11,6 +11,7 @@ from chartgen.discovery import declarations
 from chartgen.findings import Finding, KeyPath, Rejected, Span
 from chartgen.mesh.documents import Document
 from chartgen.mesh.objects import MeshObject
+from chartgen.values.yaml_text import FORBIDDEN_CHARACTER
 
 _DOCUMENT_START = re.compile(r"^---(?=\s|$)", re.MULTILINE)
 # kubectl also reads JSON objects that follow each other, as jq prints them
@@ -18,9 +19,10 @@ _JSON_DOCUMENT_START = re.compile(r"(?<=\}\n)\{")
 # Vault's annotations hold Go templates too, so braces alone make a template only of a file that is not valid YAML
 _HELM_EXPRESSION = re.compile(r"""\{\{[^{}\n]*(?:\.(?:Values|Release|Chart)\b|\b(?:include|template) ")""")
 _TEMPLATE_SYNTAX = re.compile(r"\{\{|\{%|[$%]\{|<%")
-_VARIABLE = re.compile(r"\$\{[^{}\n]*\}")
+# `${NAME}` or `%{name}`, but not the directives of a Terraform template
+_VARIABLE = re.compile(r"\$\{[^{}\n]*\}|%\{(?!else|end)\w+\}")
 # a variable at the start of a line may expand to any number of keys
-_LEADING_VARIABLE = re.compile(r"^[ \t]*\$\{", re.MULTILINE)
+_LEADING_VARIABLE = re.compile(r"^[ \t]*[$%]\{", re.MULTILINE)
 
 
 class ManifestFile(NamedTuple):
@@ -48,19 +50,22 @@ def read_manifests(name: str, text: str) -> ManifestFile:
             objects += _iter_objects(document.parse().data, document, ())
             documents.append(document)
         except Rejected as rejected:
-            has_template_syntax = _TEMPLATE_SYNTAX.search(document.text)
-            errors = _find_errors_after_substitution(document) if has_template_syntax else rejected.diagnostics
+            errors = _find_certain_errors(document, rejected.diagnostics)
             if not errors:
                 return ManifestFile(name, is_template=True)
             findings += errors
     return ManifestFile(name, tuple(objects), tuple(findings), tuple(documents))
 
 
-def _find_errors_after_substitution(document: Document) -> Sequence[Finding]:
-    """Return the syntax errors that remain when each `${NAME}` is replaced, or none if rendering may resolve them."""
+def _find_certain_errors(document: Document, errors: Sequence[Finding]) -> Sequence[Finding]:
+    """Return the syntax errors of an invalid document, or none if rendering it as a template may resolve them."""
+    if not _TEMPLATE_SYNTAX.search(document.text):
+        return errors
     text = _VARIABLE.sub("x", document.text)
     if _TEMPLATE_SYNTAX.search(text) or _LEADING_VARIABLE.search(document.text):
         return ()
+    if re.search(FORBIDDEN_CHARACTER, text):
+        return errors
     try:
         replace(document, text=text).parse()
     except Rejected as rejected:

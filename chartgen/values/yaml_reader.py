@@ -24,7 +24,7 @@ from chartgen.values.findings import (
     report_too_deep,
 )
 from chartgen.values.placeholders import PLACEHOLDER_START
-from chartgen.values.yaml_text import YamlLoader, YamlText
+from chartgen.values.yaml_text import FORBIDDEN_CHARACTER, YamlLoader, YamlText
 
 MAX_NODES = 200_000
 MAX_ALIASED_NODES = 100_000
@@ -104,7 +104,7 @@ class YamlReader:
             raise Rejected(yaml_errors.diagnose_syntax_error(text, error)) from None
         except (YAMLError, ValueError) as error:
             message = f"invalid YAML: {str(error).splitlines()[0]}"
-            span = text.locate_pattern("[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x84\x86-\x9f\ufffe\uffff]")
+            span = text.locate_pattern(FORBIDDEN_CHARACTER)
             reject("yaml-syntax", message, text.name, spans=(span,))
         return self._root
 

@@ -9,6 +9,8 @@ from chartgen.findings import Span
 
 # PyYAML's parser for a text: libyaml's, or the one in Python if PyYAML was built without libyaml
 YamlLoader = yaml.CBaseLoader if yaml.__with_libyaml__ else yaml.BaseLoader
+# the pattern of the characters that YAML allows nowhere
+FORBIDDEN_CHARACTER = "[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x84\x86-\x9f\ufffe\uffff]"
 # `helm get values` writes this title, except with `-o yaml`
 _HELM_TITLE = re.compile(r"(?:\s|#.*\n)*(?P<title>(?:USER-SUPPLIED|COMPUTED) VALUES:)[ \t]*\r?(?:\n|$)")
 

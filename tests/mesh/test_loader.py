@@ -121,6 +121,7 @@ def test_text_that_another_tool_replaces_is_not_checked() -> None:
     [
         ("hosts:\n- *.example.com\n# ${X}\n", False),
         ("script: echo ${HOME}\nport: 80\nhosts:\n- *.example.com\n", False),
+        ("script: curl -w %{http_code}\nport: 80\nhosts:\n- *.example.com\n", False),
         ("hosts: [${HOST}]\n", True),
         ("a: 1\n${KEYS}\n  b: 2\n  c: 3\n", True),
         ("a: ${ANCHOR}\n\n  b: 2\n", True),
@@ -136,7 +137,7 @@ def test_invalid_yaml_is_a_template_only_if_rendering_may_repair_it(text: str, i
 
 
 def test_control_character_is_located() -> None:
-    files = {"a.yaml": HTTP + ROUTER + "a: b\x9c\n"}
+    files = {"a.yaml": HTTP + ROUTER + "a: b\x9c ${X}\n"}
     (file,) = load_manifests(files, files.get).files
     assert [(error.spans[0].line, error.spans[0].column) for error in file.findings] == [(13, 5)]
 
