@@ -96,7 +96,7 @@ workloads:
     uses_api: Reads pod annotations
   prometheus:
     title: Prometheus
-    uses_api: Discovers scrape targets
+    uses_api: Discovers targets; scrapes the API server and, through it, the nodes
 
 # the port at which an injected sidecar accepts connections
 sidecar_port: 20000

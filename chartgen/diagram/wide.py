@@ -73,7 +73,8 @@ def _route_arrows(router: Router, arrows: Sequence[Arrow], rects: dict[str, Rect
         one, other = rects[group[0].source], rects[group[0].target]
         dx = max(one.left, other.left) - min(one.right, other.right)
         dy = max(one.top, other.top) - min(one.bottom, other.bottom)
-        return dy >= 0, dx >= 0, max(dx, 0) + max(dy, 0)
+        is_blocked = dy < 0 and any(_separates(rect, one, other) for rect in rects.values())
+        return dy >= 0 or is_blocked, dx >= 0, max(dx, 0) + max(dy, 0)
 
     placed = []
     for group in sorted(_group_parallel_arrows(arrows).values(), key=rate_difficulty):
@@ -82,6 +83,12 @@ def _route_arrows(router: Router, arrows: Sequence[Arrow], rects: dict[str, Rect
             offset = (2 * index - len(group) + 1) * spacing // 2
             placed.append(router.route(arrow, rects[arrow.source], rects[arrow.target], offset))
     return placed
+
+
+def _separates(rect: Rect, one: Rect, other: Rect) -> bool:
+    """Return whether a rectangle blocks every horizontal line between two others."""
+    is_between = min(one.right, other.right) <= rect.left and rect.right <= max(one.left, other.left)
+    return is_between and rect.top <= max(one.top, other.top) and min(one.bottom, other.bottom) <= rect.bottom
 
 
 def _are_stacked(one: Rect, other: Rect) -> bool:

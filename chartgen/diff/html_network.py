@@ -1,10 +1,16 @@
 """Prepare the parts of the HTML report that describe the network: connections, open ports and exposure changes."""
 
 from collections.abc import Iterator
+from typing import TypeAlias
 
 from chartgen.network.model import Connection, OpenPort, Port, Topology, format_ports
 
 _OUTSIDE_THE_CHART = "set outside the chart"
+# two ways to listen at the same address, which is that of the pod's node
+_NODE_ADDRESS = ("host port", "host network")
+# a port that the mesh gateway announces, but that the chart does not open
+_ANNOUNCED = "WAN address"
+_ExposedPorts: TypeAlias = dict[tuple[str, str], list[Port]]
 
 
 def group_connection_rows(new: Topology, old: Topology | None) -> dict[bool, list[tuple[str, tuple[str, ...]]]]:
@@ -45,21 +51,44 @@ def describe_exposure_changes(new: Topology, old: Topology | None) -> Iterator[s
     """Yield a sentence for each group of ports that an upgrade opens or closes to traffic from outside the cluster."""
     if old is None:
         return
-    for topology, other, template in (
-        (new, old, "{} will be reachable from outside the cluster on {}."),
-        (old, new, "{} will no longer be reachable on {}. Clients that use this address will lose their connections."),
-    ):
-        unchanged = _group_exposed_ports(other)
-        for (key, via), ports in _group_exposed_ports(topology).items():
-            kept = {_identify_exposed_port(port) for port in unchanged.get((key, via), ())}
-            if changed := [port for port in ports if _identify_exposed_port(port) not in kept]:
-                address = f"{via} {', '.join(format_ports(changed))}"
-                yield "Exposure: " + template.format(topology.components[key].full_title, address)
+    before, after = _group_exposed_ports(old), _group_exposed_ports(new)
+    for (key, via), ports in after.items():
+        if opened := [port for port in ports if not _is_exposed(before, key, via, port)]:
+            title, numbers = new.components[key].full_title, ", ".join(format_ports(opened))
+            if via == _ANNOUNCED:
+                yield f"Exposure: {title} will announce {numbers} as its WAN port. Make sure that this port reaches it."
+            else:
+                yield f"Exposure: {title} will be reachable from outside the cluster on {via} {numbers}."
+    for (key, via), ports in before.items():
+        closed = [port for port in ports if not _is_exposed(after, key, via, port)]
+        if via == "NodePort":
+            closed = [port for port in closed if not _keeps_node_port(after, key, port)]
+        if closed and via != _ANNOUNCED:
+            yield (
+                f"Exposure: {old.components[key].full_title} will no longer be reachable on {via} "
+                f"{', '.join(format_ports(closed))}. Clients that use this address will lose their connections."
+            )
 
 
-def _group_exposed_ports(topology: Topology) -> dict[tuple[str, str], list[Port]]:
+def _is_exposed(exposed: _ExposedPorts, key: str, via: str, port: Port) -> bool:
+    """Return whether a component is reachable at the address that `via` and `port` describe."""
+    ways = _NODE_ADDRESS if via in _NODE_ADDRESS else (via,)
+    known = {_identify_exposed_port(other) for way in ways for other in exposed.get((key, way), ())}
+    return _identify_exposed_port(port) in known
+
+
+def _keeps_node_port(exposed: _ExposedPorts, key: str, port: Port) -> bool:
+    """Return whether a node port stays open because its Service becomes a LoadBalancer that specifies no other one."""
+    balanced, specified = (
+        {(other.target or other.number, other.protocol) for other in exposed.get((key, via), ())}
+        for via in ("LoadBalancer", "NodePort")
+    )
+    return (port.target or port.number, port.protocol) in balanced - specified
+
+
+def _group_exposed_ports(topology: Topology) -> _ExposedPorts:
     """Return the ports that are reachable from outside the cluster, by component and by how they are exposed."""
-    groups: dict[tuple[str, str], list[Port]] = {}
+    groups: _ExposedPorts = {}
     for connection in topology.connections:
         if connection.via and connection.ports:
             groups.setdefault((connection.target, connection.via), []).extend(connection.ports)

@@ -12,7 +12,7 @@ from chartgen.chart.requirements import Requirements, derive_requirements
 from chartgen.chart.requirements import text as requirements_text
 from chartgen.chart.requirements.commands import format_create_command
 from chartgen.diagram.svg import render_svg
-from chartgen.diff import html_network, html_upgrade, html_vault
+from chartgen.diff import html_network, html_secrets, html_upgrade, html_vault
 from chartgen.diff.difference import UpgradeDiff
 from chartgen.diff.html_upgrade import Procedure, Verdict
 from chartgen.diff.state import ReleaseState
@@ -45,6 +45,8 @@ def render_html_report(
     verdict = _VALID if difference is None else html_upgrade.build_verdict(difference)
     warnings = [f"Warning: {finding.message}" for finding in findings if finding.severity == "warning"]
     vault_rows = html_vault.list_access_rows(new)
+    mentions = html_secrets.list_mentions(objects)
+    old_mentions = html_secrets.list_mentions(select_well_formed(old.objects)) if old else []
     report = _load_report_template().render(
         title=new.name if old is None else f"{old.name} → {new.name}",
         version=consul_versions.get_current_version().version,
@@ -53,6 +55,7 @@ def render_html_report(
         procedures=[
             *html_vault.iter_procedures(vault_rows, old),
             *_iter_secret_procedures(requirements, new, old),
+            *html_secrets.iter_procedures(mentions, old_mentions, requirements),
             *html_upgrade.iter_procedures(difference),
         ],
         diagrams=[Markup(render_svg(topology, old_topology, is_narrow=is_narrow)) for is_narrow in (False, True)],
@@ -63,7 +66,7 @@ def render_html_report(
         vault=vault_rows,
         requirements=[*requirements_text.list_cluster_requirements(_omit_existing_objects(requirements, old))],
         workloads=[*_iter_workload_rows(requirements)],
-        secrets=[*_iter_secret_rows(requirements)],
+        secrets=[*_iter_secret_rows(requirements, mentions), *html_secrets.iter_other_rows(mentions, requirements)],
         images=[*_iter_image_rows(new, findings)],
         values=[*_iter_value_rows(new)],
     )
@@ -156,16 +159,20 @@ def _iter_workload_rows(requirements: Requirements) -> Iterator[Row]:
     """Yield the pods, requests, host ports and node constraints of each workload, with Jobs last."""
     for workload in sorted(requirements.workloads, key=lambda workload: not workload.is_long_running):
         if not workload.is_test:
-            yield requirements_text.list_workload_cells(workload)
+            name, pods, requests, ports, constraints = requirements_text.list_workload_cells(workload)
+            if workload.spec.get("hostNetwork"):
+                ports = f"all listeners (host network); reserves {ports or 'none'}"
+            yield name, pods, requests, ports, constraints
 
 
-def _iter_secret_rows(requirements: Requirements) -> Iterator[Row]:
+def _iter_secret_rows(requirements: Requirements, mentions: Sequence[html_secrets.SecretMention]) -> Iterator[Row]:
     """Yield the name, creator, required keys and users of each Secret, and of each ConfigMap that the chart lacks."""
     for secret in sorted(requirements.secrets, key=lambda secret: not secret.is_prerequisite):
         if secret.kind == "Secret" or secret.owner != "chart":
             name = secret.name if secret.kind == "Secret" else f"{secret.kind} {secret.name}"
             keys = "\n".join(key.name for key in secret.keys if secret.is_prerequisite)
-            yield name, requirements_text.OWNERS[secret.owner], keys, ", ".join(secret.used_by)
+            users = html_secrets.describe_users(mentions, name, secret.used_by) or "no pod mounts it"
+            yield name, requirements_text.OWNERS[secret.owner], keys, users
 
 
 def _iter_image_rows(state: ReleaseState, findings: Sequence[Finding]) -> Iterator[Row]:

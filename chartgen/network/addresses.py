@@ -17,6 +17,8 @@ class Address(NamedTuple):
     port: int | None = None
     scheme: str = ""
     is_in_cluster: bool = False
+    # the cloud auto-join provider that finds the hosts, or ""
+    provider: str = ""
 
     @property
     def encryption(self) -> str:
@@ -32,7 +34,7 @@ def parse_address(text: str, default_port: int | None = None) -> Address:
     """Parse a URL, a host with an optional port, or a cloud auto-join string."""
     if provider := re.search(r"provider=(\w+)", text):
         is_in_cluster = provider[1] == "k8s" and "kubeconfig" not in text
-        return Address(f"auto-join ({provider[1]})", default_port, is_in_cluster=is_in_cluster)
+        return Address(f"auto-join ({provider[1]})", default_port, is_in_cluster=is_in_cluster, provider=provider[1])
     if re.fullmatch(r"[0-9a-fA-F]*(:[0-9a-fA-F]*){2,7}", text):
         return Address(f"[{text}]", default_port)
     match = _ADDRESS.fullmatch(text.strip())

@@ -17,8 +17,9 @@ def connect_agents(builder: TopologyBuilder) -> None:
         if builder.workloads[key].spec.get("replicas") != 1:
             builder.connect_to_listeners(key, key, "server", "Raft and RPC")
             builder.connect_to_listeners(key, key, "serf*")
-        for text in list_addresses(builder, key, "retry_join", "retry-join"):
+        for text in _list_join_addresses(builder, key, ""):
             address = parse_address(text, defaults["lan_gossip"])
+            builder.connect_to_discovery(key, address)
             target = builder.resolve_servers(address)
             if target != SERVERS:
                 _connect_foreign_servers(builder, key, target, address, "LAN gossip")
@@ -26,11 +27,12 @@ def connect_agents(builder: TopologyBuilder) -> None:
                 builder.connect_to_listeners(key, SERVERS, "server")
                 builder.connect_to_listeners(key, SERVERS, "serflan-*")
                 builder.connect_to_listeners(SERVERS, key, "serflan-*")
-        for text in list_addresses(builder, key, "retry_join_wan", "retry-join-wan"):
+        for text in _list_join_addresses(builder, key, "-wan"):
             address = parse_address(text, defaults["wan_gossip"])
+            builder.connect_to_discovery(key, address)
             target = builder.add_component_at("wan-servers", "Servers of other datacenters", address)
             _connect_foreign_servers(builder, key, target, address, "WAN gossip")
-        for text in list_addresses(builder, key, "recursors", "recursor"):
+        for text in _list_addresses(builder, key, "recursors", "recursor"):
             address = parse_address(text, 53)
             target = builder.add_component_at("recursors", "Upstream DNS", address)
             ports = list_known_ports(address, "TCP", "UDP")
@@ -39,9 +41,21 @@ def connect_agents(builder: TopologyBuilder) -> None:
             address = parse_address(str(url))
             target = builder.add_component_at("global-registry", "Global registry", address)
             builder.connect(key, target, list_known_ports(address), address.encryption, "Global registry")
+        if any(container.get("name") == "consul-snapshot-agent" for container in builder.workloads[key].containers):
+            target = builder.add_component("snapshots", "Snapshot storage", "outside", when="unless it is a volume")
+            builder.connect(key, target, [], "unknown", "Snapshots, if the agent's configuration names remote storage")
 
 
-def list_addresses(builder: TopologyBuilder, key: str, option: str, flag: str) -> list[str]:
+def _list_join_addresses(builder: TopologyBuilder, key: str, suffix: str) -> list[str]:
+    """Return the addresses that an agent joins. `suffix` is "-wan" for the WAN pool, and "" for the LAN pool."""
+    return [
+        text
+        for option, flag in (("retry_join", "retry-join"), ("start_join", "join"))
+        for text in _list_addresses(builder, key, option + suffix.replace("-", "_"), flag + suffix)
+    ]
+
+
+def _list_addresses(builder: TopologyBuilder, key: str, option: str, flag: str) -> list[str]:
     """Return the addresses in an agent's configuration option and in the equivalent flag."""
     return [*list_option_strings(builder, key, option), *builder.workloads[key].flags.get(flag, ())]
 

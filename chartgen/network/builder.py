@@ -6,10 +6,14 @@ from typing import Any
 from chartgen.impact.servers import AgentGroup, iter_config_files, read_agent_group
 from chartgen.kubernetes.accessors import get_map
 from chartgen.network.addresses import Address, parse_port
-from chartgen.network.model import EXTERNAL_SERVERS, SERVERS, Component, Connection, Location, Port
+from chartgen.network.model import EXTERNAL_SERVERS, KUBERNETES_API, SERVERS, Component, Connection, Location, Port
 from chartgen.network.workloads import Listener, Workload
 
 WORKLOAD_KINDS = ("DaemonSet", "Deployment", "StatefulSet")
+# the port of the Service `kubernetes`, through which pods call the API server
+API_PORT = Port(443)
+# the auto-join providers whose APIs are known to use HTTPS on its standard port
+_PUBLIC_CLOUDS = ("aws", "azure", "digitalocean", "gce", "linode")
 
 
 class TopologyBuilder:
@@ -47,6 +51,21 @@ class TopologyBuilder:
     def select_workloads(self, selector: Mapping[str, Any]) -> dict[str, Workload]:
         """Return the workloads whose pods have the selector's labels, by component key."""
         return {key: workload for key, workload in self.workloads.items() if workload.has_labels(selector)}
+
+    @property
+    def has_proxy_metrics(self) -> bool:
+        """Whether the injector configures proxies to serve metrics."""
+        injector = self.workloads.get("connect-injector")
+        return injector is not None and injector.get_flag("default-enable-metrics") == "true"
+
+    def list_open_listeners(self, key: str) -> list[Listener]:
+        """Return all listeners of a workload, except a metrics port that is closed because metrics are disabled."""
+        workload = self.workloads[key]
+        ports = {str(port.get("containerPort")) for port in workload.iter_container_ports()}
+        if self.has_proxy_metrics:
+            ports.add(str(workload.annotations.get("prometheus.io/port")))
+        listeners = (*workload.listeners, *workload.other_listeners)
+        return [listener for listener in listeners if not listener.on_demand or str(listener.number) in ports]
 
     def add_component(self, key: str, title: str, location: Location = "cluster", **details: str) -> str:
         """Add a component that the chart does not create, unless it exists. Return its key."""
@@ -92,6 +111,18 @@ class TopologyBuilder:
         key = Connection(source, target, (), encryption, via, is_common), "gossip" in purpose
         uses: list[tuple[Port | None, str]] = [(port, purpose) for port in ports]
         self._uses.setdefault(key, {}).update(dict.fromkeys(uses or [(None, purpose)]))
+
+    def connect_to_discovery(self, source: str, address: Address) -> None:
+        """Add the connection to the API that finds the hosts of a cloud auto-join address, if it is one."""
+        purpose = "Cloud auto-join"
+        if address.provider and address.is_in_cluster:
+            self.add_component(KUBERNETES_API, "Kubernetes API server")
+            self.connect(source, KUBERNETES_API, [API_PORT], "TLS", purpose)
+        elif address.provider:
+            target = self.add_component("discovery", "Auto-join API", "outside")
+            self.add_details(target, **{f"provider {address.provider}": address.provider})
+            ports, encryption = ([Port(443)], "TLS") if address.provider in _PUBLIC_CLOUDS else ([], "unknown")
+            self.connect(source, target, ports, encryption, purpose, is_common=True)
 
     def connect_to_listeners(self, source: str, target: str, pattern: str, purpose: str = "") -> None:
         """Add a connection to the ports of a workload whose names match a glob."""

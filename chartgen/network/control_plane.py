@@ -4,14 +4,12 @@ from collections.abc import Iterator
 
 from chartgen.kubernetes.accessors import get_map
 from chartgen.network.addresses import parse_address, parse_port
-from chartgen.network.agents import list_addresses, list_strings
-from chartgen.network.builder import TopologyBuilder, list_known_ports
+from chartgen.network.agents import list_strings
+from chartgen.network.builder import API_PORT, TopologyBuilder, list_known_ports
 from chartgen.network.model import EXTERNAL_SERVERS, KUBERNETES_API, REMOTE, SERVERS, Component, Port
 from chartgen.network.workloads import Workload, list_maps
 
 _JOBS = "jobs"
-# the port of the Service `kubernetes`, through which pods call the API server
-_API_PORT = Port(443)
 
 
 def connect_to_servers(builder: TopologyBuilder) -> None:
@@ -36,6 +34,7 @@ def connect_to_configured_servers(builder: TopologyBuilder, key: str, workload: 
     def connect(host: str, port: object, purpose: str, *, has_tls: bool) -> None:
         address = parse_address(host)._replace(port=parse_port(port))
         target = builder.resolve_servers(address)
+        builder.connect_to_discovery(key, address)
         builder.connect(key, target, list_known_ports(address), "TLS" if has_tls else "none", purpose)
 
     if host := environment.get("CONSUL_ADDRESSES"):
@@ -58,21 +57,26 @@ def connect_to_kubernetes(builder: TopologyBuilder) -> None:
     """Add the calls to the Kubernetes API, and the API server's calls to the injector."""
     for key, workload in _list_pods(builder):
         purpose = "Manages Secrets and resources" if key == _JOBS else workload.description.get("uses_api")
-        if key == "client" and "provider=k8s" in " ".join(list_addresses(builder, key, "retry_join", "retry-join")):
-            purpose = "Cloud auto-join"
         if purpose:
             builder.add_component(KUBERNETES_API, "Kubernetes API server")
-            builder.connect(key, KUBERNETES_API, [_API_PORT], "TLS", purpose, is_common=key == "prometheus")
-        if key == SERVERS and get_map(builder.agents[key].configuration, "acl").get("enabled"):
-            builder.connect(key, KUBERNETES_API, [_API_PORT], "TLS", "Verifies ACL logins")
-        if url := workload.get_flag("auth-method-host"):
-            caller = EXTERNAL_SERVERS if EXTERNAL_SERVERS in builder.components else REMOTE
-            if caller in builder.components:
-                address = parse_address(url, _API_PORT.number)
-                builder.add_component(KUBERNETES_API, "Kubernetes API server", address=address.host)
-                builder.connect(caller, KUBERNETES_API, list_known_ports(address), "TLS", "Verifies ACL logins")
+            builder.connect(key, KUBERNETES_API, [API_PORT], "TLS", purpose, is_common=key == "prometheus")
+    _connect_auth_methods(builder)
     if "connect-injector" in builder.workloads:
         _connect_webhooks(builder, builder.workloads["connect-injector"])
+
+
+def _connect_auth_methods(builder: TopologyBuilder) -> None:
+    """Connect the servers that verify ACL logins to the API server, at the address that the auth methods have."""
+    url = next(filter(None, (job.get_flag("auth-method-host") for job in builder.jobs)), "")
+    address = parse_address(url, API_PORT.number)
+    has_acls = SERVERS in builder.agents and get_map(builder.agents[SERVERS].configuration, "acl").get("enabled")
+    callers = [SERVERS] if has_acls else []
+    foreign = REMOTE if SERVERS in builder.agents else EXTERNAL_SERVERS
+    if url and foreign in builder.components:
+        callers.append(foreign)
+    for caller in callers:
+        builder.add_component(KUBERNETES_API, "Kubernetes API server", address=address.host if url else "")
+        builder.connect(caller, KUBERNETES_API, list_known_ports(address), "TLS", "Verifies ACL logins")
 
 
 def _connect_webhooks(builder: TopologyBuilder, injector: Workload) -> None:
@@ -102,6 +106,8 @@ def connect_to_vault(builder: TopologyBuilder) -> None:
         else:
             builder.add_component("vault", "Vault", "outside", agent="address set by the Vault Agent injector")
             builder.connect(key, "vault", [], "unknown", "Secrets", is_common=True)
+        builder.add_component(KUBERNETES_API, "Kubernetes API server")
+        builder.connect("vault", KUBERNETES_API, [], "TLS", "Verifies Vault logins", is_common=True)
 
 
 def _iter_ca_addresses(builder: TopologyBuilder) -> Iterator[str]:

@@ -54,7 +54,7 @@ def _add_injected_pods(builder: TopologyBuilder, injector: Workload) -> None:
             if service_type in ("LoadBalancer", "NodePort"):
                 callers = builder.add_component("callers", "External clients", "outside")
                 builder.connect(
-                    callers, key, [], "unknown", "Listeners of the Gateways that you create", via=service_type
+                    callers, key, [], "unknown", "Listeners, only if you create a Gateway", via=service_type
                 )
 
 
@@ -80,6 +80,7 @@ def _connect_mesh_gateway(builder: TopologyBuilder, injector: Workload | None) -
     primary_gateways = [*map(parse_address, list_option_strings(builder, SERVERS, "primary_gateways"))]
     for address in primary_gateways:
         builder.add_component_at(REMOTE, "", address)
+        builder.connect_to_discovery(SERVERS, address)
     ports = [port for address in primary_gateways for port in list_known_ports(address)]
     builder.connect("mesh-gateway", REMOTE, ports, "mTLS", _TRAFFIC)
     if is_federated:

@@ -31,8 +31,8 @@ def connect_entry_points(builder: TopologyBuilder) -> None:
         _connect_ingress(builder, get_map(ingress, "spec"), services)
     for key, workload in builder.workloads.items():
         via = "host network" if workload.pod.get("hostNetwork") else "host port"
-        for listener in (*workload.listeners, *workload.other_listeners):
-            number = listener.number if via == "host network" and listener.sources != "pods" else listener.host_port
+        for listener in builder.list_open_listeners(key):
+            number = listener.number if via == "host network" else listener.host_port
             if number:
                 _connect_entry(builder, key, key, listener, number, via)
     if REMOTE in builder.components:
@@ -43,8 +43,13 @@ def _connect_entry(
     builder: TopologyBuilder, target: str, key: str, listener: Listener, number: object, via: str
 ) -> None:
     """Add the connection from outside to the port `number` of `target`, which forwards to a listener of `key`."""
-    is_gossip = listener.encryption == "gossip"
-    caller = builder.add_component(*_CALLERS[SERVERS], "outside") if is_gossip else _add_caller(builder, target)
+    if listener.encryption == "gossip":
+        caller = builder.add_component(*_CALLERS[SERVERS], "outside")
+    elif via == "host network" and listener.sources == "pods":
+        # a metrics port is not meant for the component's usual callers
+        caller = builder.add_component(*_CALLERS["client"], "outside")
+    else:
+        caller = _add_caller(builder, target)
     port, encryption = build_port(number, listener.protocol, listener.number), builder.get_encryption(key, listener)
     builder.connect(caller, target, [port], encryption, listener.purpose, via=via)
     # every member of a gossip pool also opens connections to every other member
@@ -90,9 +95,6 @@ def _connect_service(builder: TopologyBuilder, service: Mapping[str, Any]) -> No
     """Add the connections into a Service from outside, and from the UI and DNS Services to their pods."""
     spec, service_key = get_map(service, "spec"), get_service_key(service)
     service_type = str(spec.get("type") or "ClusterIP")
-    via = (
-        service_type if service_type in ("LoadBalancer", "NodePort") else "external IP" * bool(spec.get("externalIPs"))
-    )
     endpoints = [*_iter_endpoints(builder, service)]
     numbers = ", ".join(dict.fromkeys(str(port.get("port")) for port in list_maps(spec, "ports")))
     if service_key:
@@ -103,14 +105,25 @@ def _connect_service(builder: TopologyBuilder, service: Mapping[str, Any]) -> No
             service_key, service=f"{service_type} · port {numbers}", endpoints="" if endpoints else "selects no pods"
         )
     for port, key, listener in endpoints:
+        entries = [*_iter_service_entries(spec, port)]
         if service_key:
             ports = [Port(parse_port(listener.number), listener.protocol)]
             builder.connect(service_key, key, ports, builder.get_encryption(key, listener), listener.purpose)
-        elif builder.components[key].role in ("ingress-gateway", "dns-proxy") and not via:
+        elif builder.components[key].role in ("ingress-gateway", "dns-proxy") and not entries:
             builder.add_details(key, service=f"{service_type} · port {numbers}")
-        if via:
-            number = port.get("nodePort") if via == "NodePort" else port.get("port")
+        for via, number in entries:
             _connect_entry(builder, service_key or key, key, listener, number, via)
+
+
+def _iter_service_entries(spec: Mapping[str, Any], port: Mapping[str, Any]) -> Iterator[tuple[str, object]]:
+    """Yield each way in which a Service's port is reachable from outside, with the port number to dial."""
+    is_balanced = spec.get("type") == "LoadBalancer"
+    if is_balanced:
+        yield "LoadBalancer", port.get("port")
+    if spec.get("type") == "NodePort" or (is_balanced and port.get("nodePort")):
+        yield "NodePort", port.get("nodePort")
+    if spec.get("externalIPs"):
+        yield "external IP", port.get("port")
 
 
 def _connect_ingress(builder: TopologyBuilder, spec: Mapping[str, Any], services: Mapping[str, Any]) -> None:

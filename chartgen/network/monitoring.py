@@ -19,20 +19,21 @@ _DEFAULT_METRICS_PORT = 20200
 def connect_monitoring(builder: TopologyBuilder) -> None:
     """Add the scrapes of Prometheus and Datadog, and the metrics that the servers and the collector send or query."""
     injector = builder.workloads.get("connect-injector")
-    has_proxy_metrics = injector is not None and injector.get_flag("default-enable-metrics") == "true"
     for key, workload in builder.workloads.items():
         # a gateway opens its metrics port only if the injector configures its proxy to do so
-        if workload.role.endswith("-gateway") and not has_proxy_metrics:
+        if workload.role.endswith("-gateway") and not builder.has_proxy_metrics:
             continue
         for port in _iter_scraped_ports(builder, workload):
             if (listener := workload.find_listener(port)) is not None:
                 _connect_prometheus(builder, key, listener.number, builder.get_encryption(key, listener))
-    if injector is not None and has_proxy_metrics:
+    if injector is not None and builder.has_proxy_metrics:
         _connect_prometheus(builder, MESH, injector.get_flag("default-prometheus-scrape-port"), "none")
     for key in builder.agents:
         _connect_agent_metrics(builder, key)
     if _COLLECTOR in builder.workloads:
         _connect_exporters(builder, builder.workloads[_COLLECTOR])
+    if _PROMETHEUS in builder.workloads:
+        builder.add_details(_PROMETHEUS, targets="scrapes all annotated pods and Services")
     # API gateways have metrics by default, which alone does not suggest that the cluster runs Prometheus
     if _PROMETHEUS in builder.components and (number := find_api_gateway_metrics_port(builder)):
         _connect_prometheus(builder, "api-gateway", number, "none")
@@ -74,6 +75,11 @@ def _connect_agent_metrics(builder: TopologyBuilder, key: str) -> None:
         if text and not text.startswith("unix:") and not (address := parse_address(text)).is_loopback:
             ports = list_known_ports(address, "TCP" if option == "statsite_address" else "UDP")
             builder.connect(key, builder.add_component_at("statsd", "StatsD server", address), ports, "none", "Metrics")
+    for option in ("circonus_api_url", "circonus_submission_url"):
+        if text := str(get_map(configuration, "telemetry").get(option) or ""):
+            address = parse_address(text)
+            target = builder.add_component_at("circonus", "Circonus", address)
+            builder.connect(key, target, list_known_ports(address), address.encryption, "Metrics")
     if any(name.startswith("ad.datadoghq.com/") and name.endswith(".checks") for name in workload.annotations):
         builder.add_component(_DATADOG, "Datadog Agent", "node")
         builder.connect_to_listeners(
@@ -104,7 +110,7 @@ def _find_target_port(builder: TopologyBuilder, host: str, port: Port) -> int | 
 
 def _connect_exporters(builder: TopologyBuilder, collector: Workload) -> None:
     """Connect the telemetry collector to the Datadog Agent on its node and to its custom exporter."""
-    settings = "\n".join((collector.script, *collector.environment.values()))
+    settings = "\n".join((collector.script, collector.start_hooks, *collector.environment.values()))
     for number in re.findall(r"http://\$\(?HOST_IP\)?:([0-9]+)", settings):
         builder.connect(
             _COLLECTOR, builder.add_component(_DATADOG, "Datadog Agent", "node"), [Port(int(number))], "none", "OTLP"

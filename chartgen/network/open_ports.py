@@ -36,11 +36,8 @@ def _describe_listener(builder: TopologyBuilder, key: str, listener: Listener) -
 
 def _iter_container_ports(builder: TopologyBuilder) -> Iterator[OpenPort]:
     """Yield each port that a workload or an API gateway listens on."""
-    for key, workload in builder.workloads.items():
-        declared = {port.get("containerPort") for port in workload.iter_container_ports()}
-        for listener in (*workload.listeners, *workload.other_listeners):
-            if listener.number in declared or not listener.on_demand:
-                yield _describe_listener(builder, key, listener)
+    for key in builder.workloads:
+        yield from (_describe_listener(builder, key, listener) for listener in builder.list_open_listeners(key))
     if number := find_api_gateway_metrics_port(builder):
         yield OpenPort("api-gateway", "", Port(number), "none", "Metrics", "Your metrics scraper")
 

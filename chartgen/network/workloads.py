@@ -65,6 +65,12 @@ class Workload:
         )
 
     @cached_property
+    def start_hooks(self) -> str:
+        """The `postStart` commands of all containers, one word per line."""
+        path = ("lifecycle", "postStart", "exec", "command")
+        return "\n".join(str(word) for container in self.containers for _, word in iter_list_items(container, *path))
+
+    @cached_property
     def environment(self) -> dict[str, str]:
         """The environment variables with literal values, from all containers."""
         variables = (variable for container in self.containers for variable in list_maps(container, "env"))
@@ -99,8 +105,21 @@ class Workload:
         """The remaining container ports, such as health probes and the ports of extra containers."""
         known = {(listener.number, listener.protocol) for listener in self.listeners}
         rows, default = self.description.get("other_ports", {}), {"purpose": "Container port", "encryption": "unknown"}
-        listeners = (_build_listener(port, rows.get(port.get("name"), default)) for port in self.iter_container_ports())
+        listeners = [_build_listener(port, rows.get(port.get("name"), default)) for port in self.iter_container_ports()]
+        declared = {(listener.number, listener.protocol) for listener in listeners}
+        listeners += dict.fromkeys(probe for probe in self._iter_probes() if (probe.number, "TCP") not in declared)
         return [listener for listener in listeners if (listener.number, listener.protocol) not in known]
+
+    def _iter_probes(self) -> Iterator[Listener]:
+        """Yield the ports that probes specify by number. A container need not declare them."""
+        for container in self.containers:
+            for kind in ("startupProbe", "livenessProbe", "readinessProbe"):
+                for handler, default in (("httpGet", "none"), ("grpc", "none"), ("tcpSocket", "unknown")):
+                    probe = get_map(get_map(container, kind), handler)
+                    if isinstance(probe.get("port"), int) and not probe.get("host"):
+                        encryption = "TLS" if probe.get("scheme") == "HTTPS" else default
+                        row = {"purpose": "Health probes", "encryption": encryption, "clients": "The kubelet"}
+                        yield _build_listener({"name": "probe", "containerPort": probe["port"]}, row)
 
     def iter_container_ports(self, container_name: str | None = None) -> Iterator[Mapping[str, Any]]:
         """Yield the ports that one container declares, or that all containers declare."""

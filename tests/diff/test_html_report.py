@@ -129,3 +129,19 @@ def test_vault_roles_and_paths_are_prerequisites(tmp_path: Path) -> None:
     html = render_page(tmp_path, (ROOT / "examples" / "vault.yaml").read_text())
     steps = list_texts(html, "ol")[0]
     assert "Vault Agent injector" in steps and "Bind the role consul-server" in steps and "gossip" in steps
+
+
+def test_address_that_stays_open_is_not_reported_as_closed(tmp_path: Path) -> None:
+    values = "meshGateway: {enabled: true, %s}\nui: {service: {type: %s}}\n"
+    new = values % ("hostNetwork: true, dnsPolicy: ClusterFirstWithHostNet", "LoadBalancer")
+    html = render_page(tmp_path, new, values % ("hostPort: 8443", "NodePort"))
+    [change] = [item for item in list_texts(html, "li") if item.startswith("Exposure")]
+    assert "UI Service will be reachable from outside the cluster on LoadBalancer" in change
+
+
+def test_ingress_certificate_is_listed_but_no_prerequisite(tmp_path: Path) -> None:
+    values = "ui: {ingress: {enabled: true, hosts: [{host: a.example}], tls: [{secretName: ui-tls}]}}\n"
+    html = render_page(tmp_path, values)
+    [row] = [row for row in list_texts(html, "tr") if row.startswith("ui-tls")]
+    assert "certificate controller" in row and "Ingress consul-consul-ui" in row
+    assert "Provide the Ingress certificate" in html and "Before you install" not in html

@@ -69,6 +69,9 @@ class Pods:
         ports = {(port["containerPort"], port.get("protocol") or "TCP") for port in self.ports}
         if self.key.partition("/")[0].endswith("-gateway") and "prometheus.io/port" in self.annotations:
             ports.add((int(self.annotations["prometheus.io/port"]), "TCP"))
+        probes = [probe for each in self.containers for name, probe in each.items() if name.endswith("Probe")]
+        numbers = [probe.get(handler, {}).get("port") for probe in probes for handler in ("httpGet", "tcpSocket")]
+        ports |= {(number, "TCP") for number in numbers if isinstance(number, int)}
         if self.annotations.get("consul.hashicorp.com/connect-inject-status") == "injected":
             ports.add((SIDECAR_PORT, "TCP"))
         return ports
@@ -91,7 +94,7 @@ class Pods:
             elif re.search("ADDR|ENDPOINT", variable["name"]):
                 yield from _iter_url_ports(str(variable.get("value")))
         yield from map(int, re.findall(r"-(?:grpc|server)-port=(\d+)", self.script))
-        yield from map(int, re.findall(r"http://\$HOST_IP:(\d+)", self.script))
+        yield from map(int, re.findall(r"http://\$HOST_IP:(\d+)", json.dumps(self.containers)))
         for flag, default in (("retry-join", 8301), ("recursor", 53)):
             for address in re.findall(rf"-{flag}=(.*?) \\", self.script):
                 yield from _iter_address_ports(address.strip("'\""), default)

@@ -26,12 +26,15 @@ def list_entry_points(objects: list[Any]) -> set[tuple[str, str, int | None, str
                 outer = port.get("nodePort") if kind == "NodePort" else port["port"]
                 target = label if label in SERVICE_BOXES else pods.key
                 entries.add((target, kind, outer, port.get("protocol") or "TCP", inner))
-        for port in pods.ports:
-            inner, protocol = port["containerPort"], port.get("protocol") or "TCP"
-            if pods.spec.get("hostNetwork") and port.get("name") != "prometheus":
-                entries.add((pods.key, "host network", inner, protocol, inner))
-            elif port.get("hostPort"):
-                entries.add((pods.key, "host port", port["hostPort"], protocol, inner))
+                if port.get("nodePort"):
+                    entries.add((target, "NodePort", port["nodePort"], port.get("protocol") or "TCP", inner))
+        if pods.spec.get("hostNetwork"):
+            entries |= {
+                (pods.key, "host network", inner, protocol, inner) for inner, protocol in pods.list_open_ports()
+            }
+            continue
+        for port in (port for port in pods.ports if port.get("hostPort")):
+            entries.add((pods.key, "host port", port["hostPort"], port.get("protocol") or "TCP", port["containerPort"]))
     return entries
 
 
@@ -80,8 +83,8 @@ def test_every_container_port_and_service_port_is_listed(case: Any) -> None:
     inner_ports = {(key, port.target or port.number, port.protocol) for key, port in listed}
     outer_ports = {(key, port.number, port.protocol) for key, port in listed}
     for pods in list_pods(objects):
-        for port in pods.ports:
-            assert (pods.key, port["containerPort"], port.get("protocol") or "TCP") in inner_ports
+        for number, protocol in pods.list_open_ports():
+            assert (pods.key, number, protocol) in inner_ports
         for service, port, _ in pods.iter_service_ports():
             label = service["metadata"]["labels"].get("component")
             key = label if label in SERVICE_BOXES else pods.key
@@ -113,6 +116,9 @@ def test_network_policies_allow_every_connection(case: Any) -> None:
     topology, workloads = derive_topology(objects), {pods.key: pods for pods in list_pods(objects)}
     policies = [data["spec"] for data in objects if data["kind"] == "NetworkPolicy"]
     for connection in topology.connections:
+        # NetworkPolicies do not apply to pods on the host network
+        if connection.via == "host network":
+            continue
         labels = workloads[connection.target].labels if connection.target in workloads else {}
         rules = [
             rule

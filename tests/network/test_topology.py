@@ -100,7 +100,7 @@ def test_vault_as_mesh_ca_has_its_port() -> None:
     ("text", "expected"),
     [
         ("https://user:password@example.com/path?token=x", Address("example.com", 443, "https")),
-        ("provider=aws secret_access_key=x", Address("auto-join (aws)", 1)),
+        ("provider=aws secret_access_key=x", Address("auto-join (aws)", 1, provider="aws")),
         ("exec=discover -q addrs key=x", Address("found at run time", 1)),
         ("2001:db8::1", Address("[2001:db8::1]", 1)),
         ("[2001:db8::1]:8302", Address("[2001:db8::1]", 8302)),
@@ -109,3 +109,45 @@ def test_vault_as_mesh_ca_has_its_port() -> None:
 )
 def test_address_keeps_only_its_host_and_port(text: str, expected: Address) -> None:
     assert parse_address(text, 1) == expected
+
+
+METRICS = {"enabled": True, "enableAgentMetrics": True}
+HOST_GATEWAY = {"meshGateway": {"enabled": True, "hostNetwork": True, "dnsPolicy": "ClusterFirstWithHostNet"}}
+
+
+def test_metrics_port_on_the_host_network_is_exposed_only_while_it_is_open() -> None:
+    entry = "nodes > mesh-gateway host network 20200/TCP none"
+    assert entry in list_connections(list_objects(HOST_GATEWAY, {"global": {"metrics": METRICS}}))
+    assert entry not in list_connections(list_objects(HOST_GATEWAY))
+
+
+@pytest.mark.parametrize(
+    ("values", "expected"),
+    [
+        ({"client": {"enabled": True, "join": ["provider=aws tag_key=a"]}}, "client > discovery 443/TCP TLS"),
+        ({"client": {"enabled": True, "join": ["provider=k8s kubeconfig=/a"]}}, "client > discovery unknown"),
+        (
+            {"server": {"extraConfig": '{"start_join_wan": ["a.example:9302"]}'}},
+            "server > wan-servers 9302/TCP+UDP none",
+        ),
+        (
+            {"server": {"snapshotAgent": {"enabled": True, "configSecret": {"secretName": "a", "secretKey": "b"}}}},
+            "server > snapshots unknown",
+        ),
+        (
+            {
+                "global": {"metrics": {**METRICS, "datadog": {"enabled": True, "otlp": {"enabled": True}}}},
+                "telemetryCollector": {"enabled": True},
+            },
+            "consul-telemetry-collector > datadog 4318/TCP none",
+        ),
+    ],
+)
+def test_option_adds_its_connection(values: Any, expected: str) -> None:
+    assert expected in list_connections(list_objects(values))
+
+
+def test_secondary_servers_verify_logins_at_the_auth_method_host() -> None:
+    connections = derive_topology(get_objects(ROOT / "examples" / "federation-secondary.yaml")).connections
+    [uses] = [connection.uses for connection in connections if connection[:2] == ("server", "kubernetes")]
+    assert [port.number for port, purpose in uses if port and purpose == "Verifies ACL logins"] == [6443]
