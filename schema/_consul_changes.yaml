@@ -758,7 +758,7 @@ advice:
     label: needs review
     about: other changes
     reason: "These changes are not known to be safe to apply unattended and to roll back: $parts"
-    steps: [Review each change (`chartgen diff -v` shows the fields) and supervise the upgrade.]
+    steps: [Review each change (`diff` shows the fields with -v) and supervise the upgrade.]
     source: &versions "chartgen: Publishing, “Versions”"
 
   unverified-storage:
