@@ -125,7 +125,8 @@ def _is_empty_directory(path: str) -> bool:
 
 def _report_empty_directory(path: str) -> Finding:
     hint = "check the command that writes the files, or omit the directory"
-    return Finding("nothing-checked", f"the directory {path} is empty", spans=(Span(path, 0, 0),), hint=hint)
+    # only a warning, because the other inputs were checked and existing jobs pass such directories
+    return Finding("nothing-checked", f"the directory {path} is empty", "unwise", spans=(Span(path, 0, 0),), hint=hint)
 
 
 def _can_hold_objects(content: bytes) -> bool:

@@ -173,11 +173,11 @@ def test_values_alone_load_no_manifest_code() -> None:
     assert "chartgen.rules" in imports and "chartgen.mesh" not in imports
 
 
-def test_empty_pipe_or_directory_fails_but_an_empty_layer_passes() -> None:
+def test_empty_pipe_fails_but_an_empty_directory_or_layer_passes() -> None:
     Path("empty").mkdir()
     write_files({"layer.yaml": ""})
     assert check("-f", "values.yaml", "-") == (2, ["error nothing-checked <stdin>:1"])
-    assert check("values.yaml", "empty") == (2, ["error nothing-checked empty:1"])
+    assert check("values.yaml", "empty") == (0, ["warning nothing-checked empty:1"])
     assert check("-f", "-", "values.yaml")[0] == check("-f", "values.yaml", "layer.yaml")[0] == 0
 
 
