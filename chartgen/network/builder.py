@@ -65,6 +65,10 @@ class TopologyBuilder:
         if self.has_proxy_metrics:
             ports.add(str(workload.annotations.get("prometheus.io/port")))
         listeners = (*workload.listeners, *workload.other_listeners)
+        if self.has_proxy_metrics and "consul.hashicorp.com/connect-service-port" in workload.annotations:
+            # the injector configures this pod's proxy like a sidecar, which serves metrics on the default port
+            number = parse_port(self.workloads["connect-injector"].get_flag("default-prometheus-scrape-port"))
+            return [listener._replace(number=number) if listener.on_demand else listener for listener in listeners]
         return [listener for listener in listeners if not listener.on_demand or str(listener.number) in ports]
 
     def add_component(self, key: str, title: str, location: Location = "cluster", **details: str) -> str:

@@ -111,7 +111,14 @@ def _find_target_port(builder: TopologyBuilder, host: str, port: Port) -> int | 
 def _connect_exporters(builder: TopologyBuilder, collector: Workload) -> None:
     """Connect the telemetry collector to the Datadog Agent on its node and to its custom exporter."""
     settings = "\n".join((collector.script, collector.start_hooks, *collector.environment.values()))
-    for number in re.findall(r"http://\$\(?HOST_IP\)?:([0-9]+)", settings):
+    # the start hook always has the Agent's address, but uses it only if HOST_IP is set
+    has_host_ip = any(
+        variable.get("name") == "HOST_IP"
+        for container in collector.containers
+        if container.get("name") == _COLLECTOR
+        for variable in list_maps(container, "env")
+    )
+    for number in re.findall(r"http://\$\(?HOST_IP\)?:([0-9]+)", settings) if has_host_ip else ():
         builder.connect(
             _COLLECTOR, builder.add_component(_DATADOG, "Datadog Agent", "node"), [Port(int(number))], "none", "OTLP"
         )

@@ -94,7 +94,9 @@ class Pods:
             elif re.search("ADDR|ENDPOINT", variable["name"]):
                 yield from _iter_url_ports(str(variable.get("value")))
         yield from map(int, re.findall(r"-(?:grpc|server)-port=(\d+)", self.script))
-        yield from map(int, re.findall(r"http://\$HOST_IP:(\d+)", json.dumps(self.containers)))
+        for container in self.containers:
+            if any(variable["name"] == "HOST_IP" for variable in container.get("env") or ()):
+                yield from map(int, re.findall(r"http://\$HOST_IP:(\d+)", json.dumps(container)))
         for flag, default in (("retry-join", 8301), ("recursor", 53)):
             for address in re.findall(rf"-{flag}=(.*?) \\", self.script):
                 yield from _iter_address_ports(address.strip("'\""), default)

@@ -10,6 +10,7 @@ from chartgen.network.topology import derive_topology
 from tests.support.networks import get_objects, list_objects
 from tests.support.paths import ROOT
 
+COLLECTOR = {"telemetryCollector": {"enabled": True}}
 TLS = {"global": {"tls": {"enabled": True}}}
 
 
@@ -145,6 +146,18 @@ def test_metrics_port_on_the_host_network_is_exposed_only_while_it_is_open() -> 
 )
 def test_option_adds_its_connection(values: Any, expected: str) -> None:
     assert expected in list_connections(list_objects(values))
+
+
+def test_collector_sends_nothing_to_datadog_by_default() -> None:
+    assert not [text for text in list_connections(list_objects(COLLECTOR)) if "datadog" in text]
+
+
+@pytest.mark.parametrize("has_metrics", [True, False])
+def test_collector_sidecar_serves_metrics_on_the_default_scrape_port(has_metrics: bool) -> None:
+    metrics = {"defaultEnabled": has_metrics, "defaultPrometheusScrapePort": 20300}
+    open_ports = derive_topology(list_objects(COLLECTOR, {"connectInject": {"metrics": metrics}})).open_ports
+    numbers = {entry.port.number for entry in open_ports if entry.component == "consul-telemetry-collector"}
+    assert numbers & {20200, 20300} == ({20300} if has_metrics else set())
 
 
 def test_secondary_servers_verify_logins_at_the_auth_method_host() -> None:
