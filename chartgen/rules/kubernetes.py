@@ -2,7 +2,10 @@
 
 import re
 from collections.abc import Callable, Iterator, Mapping
+from contextlib import suppress
 from typing import Any, TypeAlias
+
+import yaml12
 
 from chartgen import schema
 from chartgen.findings import Hint, KeyPath, format_path
@@ -11,7 +14,7 @@ from chartgen.kubernetes.accessors import as_map
 from chartgen.kubernetes.formats import parse_quantity
 from chartgen.rules.helpers import Values, get_value, iter_ingress_services, to_int
 from chartgen.rules.rule import RuleFinding, rule
-from chartgen.schema import names
+from chartgen.schema import consul_versions, names
 from chartgen.schema.facts import Facts
 from chartgen.values import helm_scalar, tree
 
@@ -308,18 +311,48 @@ def host_network_without_cluster_dns(values: Values, facts: Facts) -> Iterator[R
             )
 
 
+def _read_node_selector(values: Values, component: str) -> dict[str, str]:
+    """Return the node labels that the pods of servers or client agents are known to require."""
+    overrides = as_map(as_map(values.get("pods")).get(component))
+    selector = overrides.get("nodeSelector", values[component]["nodeSelector"])
+    if isinstance(selector, str) and "{{" not in selector:
+        with suppress(ValueError):
+            selector = yaml12.parse_yaml(selector)
+    return {
+        label: value
+        for label, value in as_map(selector).items()
+        if isinstance(value, str) and re.fullmatch(r"[\w.-]*", value)
+    }
+
+
+def _list_shared_host_ports(values: Values, facts: Facts) -> list[int]:
+    """Return the host ports of exposed servers that client agents also use."""
+    client = values["client"]
+    client_ports = {8500: facts.plain_http, 8501: facts.tls, 8502: True, 8600: client["hostNetwork"]}
+    client_ports[8301] = client["exposeGossipPorts"] or client["hostNetwork"]
+    server_ports = {8502, to_int(values["server"]["ports"]["serflan"]["port"])}
+    if (facts.connect_inject or facts.sync_catalog) and consul_versions.is_consul_at_least("2.0"):
+        server_ports.add(facts.api_port)
+    return sorted(port for port in server_ports if client_ports.get(port))
+
+
 @rule("broken")
 def gossip_host_ports_clash(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """A server and a client agent cannot run on the same node if they use the same host port.
 
-    Client agents always use host port 8502. If node selectors, affinity or taints may keep the pods apart, this is only
-    a warning.
+    Client agents always use host port 8502 and the ports of their HTTP API. The rule does not apply if the node
+    selectors require different values of the same label. If node selectors, affinity or taints may keep the pods apart
+    in another way, this is only a warning.
     """
     client, server = values["client"], values["server"]
     if facts.server and facts.client and server["exposeGossipAndRPCPorts"]:
-        has_gossip_clash = client["exposeGossipPorts"] and to_int(server["ports"]["serflan"]["port"]) == 8301
+        client_labels, server_labels = _read_node_selector(values, "client"), _read_node_selector(values, "server")
+        if any(server_labels.get(label, value) != value for label, value in client_labels.items()):
+            return
+        *others, last = map(str, _list_shared_host_ports(values, facts))
+        ports = f"ports {', '.join(others)} and {last}" if others else f"port {last}"
         yield RuleFinding(
-            f"servers and client agents both use host {'ports 8502 and 8301' if has_gossip_clash else 'port 8502'}",
+            f"servers and client agents both use host {ports}",
             ("server.exposeGossipAndRPCPorts", "client.enabled"),
             (set_to("client.enabled", False) | set_to("server.exposeGossipAndRPCPorts", False)).with_suffix(
                 "; or make sure that no node matches both client.nodeSelector and server.nodeSelector"

@@ -1,0 +1,2 @@
+server: {exposeGossipAndRPCPorts: true, nodeSelector: "pool: consul"}
+client: {enabled: true, nodeSelector: {pool: consul, disk: ssd}}
