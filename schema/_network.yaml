@@ -100,5 +100,3 @@ workloads:
 
 # the port at which an injected sidecar accepts connections
 sidecar_port: 20000
-# Consul's default ports, for agents that are not part of the release
-default_ports: {rpc: 8300, lan_gossip: 8301, wan_gossip: 8302}

@@ -110,10 +110,10 @@ def _select_drawn_parts(topology: Topology) -> tuple[dict[str, Component], list[
 
 
 def _merge_tls_variants(connections: Sequence[Connection]) -> list[Connection]:
-    """Merge connections that differ only in TLS and mTLS, because their arrows look the same."""
+    """Merge connections that differ only in their host or in TLS and mTLS, because their arrows look the same."""
     merged: dict[tuple[object, ...], Connection] = {}
     for connection in connections:
-        empty = connection._replace(uses=(), encryption=connection.encryption.replace("mTLS", "TLS"))
+        empty = connection._replace(uses=(), address=None, encryption=connection.encryption.replace("mTLS", "TLS"))
         key = empty, connection.is_gossip, bool(connection.ports)
         merged[key] = empty._replace(uses=merged.get(key, empty).uses + connection.uses)
     return [*merged.values()]

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from typing import TypeAlias
 
-from chartgen.network.model import Connection, OpenPort, Port, Topology, format_ports
+from chartgen.network.model import KUBERNETES_API, Connection, OpenPort, Port, Topology, format_ports
 
 _OUTSIDE_THE_CHART = "set outside the chart"
 # two ways to listen at the same address, which is that of the pod's node
@@ -20,13 +20,35 @@ def group_connection_rows(new: Topology, old: Topology | None) -> dict[bool, lis
         source, target = topology.components[connection.source], topology.components[connection.target]
         cells = (
             source.full_title,
-            target.full_title + (f" (via {connection.via})" if connection.via else ""),
+            target.full_title + _describe_route(topology, connection),
             ", ".join(format_ports(connection.ports)) or _OUTSIDE_THE_CHART,
             _format_encryption(connection.encryption),
             connection.purpose,
         )
-        groups["outside" in (source.location, target.location)].append((status, cells))
+        # the cluster's own API server can be dialed at a public address
+        is_public = connection.target == KUBERNETES_API and connection.address and not connection.address.is_in_cluster
+        groups[bool(is_public) or "outside" in (source.location, target.location)].append((status, cells))
     return groups
+
+
+def _describe_route(topology: Topology, connection: Connection) -> str:
+    """Return the suffix of a target's title: the host that is dialed, or the way into the cluster."""
+    if address := connection.address:
+        namespace = address.possible_namespace
+        return f" at {address.host}" + (f" (inside the cluster if `{namespace}` is a namespace)" if namespace else "")
+    if connection.via:
+        return f" (via {connection.via})"
+    source, target = topology.components[connection.source], topology.components[connection.target]
+    if source.location != "outside" or not target.is_installed:
+        return ""
+    # agents dial the address that an agent advertises; only peers are given the address of a Service
+    ways = (*_NODE_ADDRESS, "LoadBalancer", "NodePort") if "Peering" in connection.purpose else _NODE_ADDRESS
+    exposed = _group_exposed_ports(topology)
+    for way in ways:
+        reached = {Port(port.target or port.number, port.protocol) for port in exposed.get((target.key, way), ())}
+        if reached.issuperset(connection.ports):
+            return f" (via {way})"
+    return " (via pod addresses, which must be routable)"
 
 
 def list_open_port_rows(topology: Topology) -> list[tuple[str, ...]]:
@@ -58,7 +80,8 @@ def describe_exposure_changes(new: Topology, old: Topology | None) -> Iterator[s
             if via == _ANNOUNCED:
                 yield f"Exposure: {title} will announce {numbers} as its WAN port. Make sure that this port reaches it."
             else:
-                yield f"Exposure: {title} will be reachable from outside the cluster on {via} {numbers}."
+                note = _describe_plaintext(new, key, via, opened)
+                yield f"Exposure: {title} will be reachable from outside the cluster on {via} {numbers}.{note}"
     for (key, via), ports in before.items():
         closed = [port for port in ports if not _is_exposed(after, key, via, port)]
         if via == "NodePort":
@@ -68,6 +91,18 @@ def describe_exposure_changes(new: Topology, old: Topology | None) -> Iterator[s
                 f"Exposure: {old.components[key].full_title} will no longer be reachable on {via} "
                 f"{', '.join(format_ports(closed))}. Clients that use this address will lose their connections."
             )
+
+
+def _describe_plaintext(topology: Topology, key: str, via: str, ports: list[Port]) -> str:
+    """Return a sentence that names the unencrypted ports among a component's exposed ports, or ""."""
+    plaintext = {
+        port
+        for connection in topology.connections
+        if (connection.target, connection.via, connection.encryption) == (key, via, "none")
+        for port in connection.ports
+    }
+    texts = format_ports(port for port in ports if port in plaintext)
+    return f" Traffic to {', '.join(texts)} is not encrypted." if texts else ""
 
 
 def _is_exposed(exposed: _ExposedPorts, key: str, via: str, port: Port) -> bool:

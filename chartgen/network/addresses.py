@@ -26,6 +26,12 @@ class Address(NamedTuple):
         return {"https": "TLS", "http": "none"}.get(self.scheme, "unknown")
 
     @property
+    def possible_namespace(self) -> str:
+        """The last label of a name such as `otel.monitoring`, which may be a Service or an outside host; or ""."""
+        match = re.fullmatch(r"[\w-]+\.([a-z][\w-]*)", self.host)
+        return match[1] if match and not self.is_in_cluster else ""
+
+    @property
     def is_loopback(self) -> bool:
         return self.host in ("localhost", "127.0.0.1", "[::1]")
 
@@ -39,7 +45,7 @@ def parse_address(text: str, default_port: int | None = None) -> Address:
         return Address(f"[{text}]", default_port)
     match = _ADDRESS.fullmatch(text.strip())
     if match is None:
-        return Address("found at run time", default_port)
+        return Address("found at run time")
     host, scheme = match["host"], match["scheme"] or ""
     port = int(match["port"]) if match["port"] else _SCHEME_PORTS.get(scheme, default_port)
     return Address(host, port, scheme, bool(re.search(r"\.svc(\.|$)|^[\w${}()-]+$", host)))

@@ -1,49 +1,79 @@
 """Find the connections that the configuration of servers and client agents specifies."""
 
+import re
 from collections.abc import Mapping
 from typing import Any
 
-from chartgen import bundle
 from chartgen.kubernetes.accessors import get_map
-from chartgen.network.addresses import Address, parse_address
-from chartgen.network.builder import TopologyBuilder, list_known_ports
-from chartgen.network.model import SERVERS, Port
+from chartgen.network.addresses import Address, parse_address, parse_port
+from chartgen.network.builder import TopologyBuilder
+from chartgen.network.model import SERVERS
 
 
 def connect_agents(builder: TopologyBuilder) -> None:
     """Add the gossip, RPC and DNS connections of the servers and client agents."""
-    defaults = bundle.load_table("network")["default_ports"]
     for key, agent in builder.agents.items():
         if builder.workloads[key].spec.get("replicas") != 1:
             builder.connect_to_listeners(key, key, "server", "Raft and RPC")
             builder.connect_to_listeners(key, key, "serf*")
         for text in _list_join_addresses(builder, key, ""):
-            address = parse_address(text, defaults["lan_gossip"])
-            builder.connect_to_discovery(key, address)
-            target = builder.resolve_servers(address)
-            if target != SERVERS:
-                _connect_foreign_servers(builder, key, target, address, "LAN gossip")
-            elif key != SERVERS:
-                builder.connect_to_listeners(key, SERVERS, "server")
-                builder.connect_to_listeners(key, SERVERS, "serflan-*")
-                builder.connect_to_listeners(SERVERS, key, "serflan-*")
+            _connect_lan_join(builder, key, text)
         for text in _list_join_addresses(builder, key, "-wan"):
-            address = parse_address(text, defaults["wan_gossip"])
+            address = _parse_join_address(builder, key, text, "serfwan-tcp")
             builder.connect_to_discovery(key, address)
             target = builder.add_component_at("wan-servers", "Servers of other datacenters", address)
             _connect_foreign_servers(builder, key, target, address, "WAN gossip")
         for text in _list_addresses(builder, key, "recursors", "recursor"):
             address = parse_address(text, 53)
             target = builder.add_component_at("recursors", "Upstream DNS", address)
-            ports = list_known_ports(address, "TCP", "UDP")
-            builder.connect(key, target, ports, "none", "DNS recursion", is_common=True)
+            builder.connect_to_address(
+                key, target, address, "DNS recursion", encryption="none", protocols=("TCP", "UDP"), is_common=True
+            )
         if url := get_map(agent.configuration, "global_registry").get("address"):
             address = parse_address(str(url))
             target = builder.add_component_at("global-registry", "Global registry", address)
-            builder.connect(key, target, list_known_ports(address), address.encryption, "Global registry")
+            builder.connect_to_address(key, target, address, "Global registry")
         if any(container.get("name") == "consul-snapshot-agent" for container in builder.workloads[key].containers):
             target = builder.add_component("snapshots", "Snapshot storage", "outside", when="unless it is a volume")
             builder.connect(key, target, [], "unknown", "Snapshots, if the agent's configuration names remote storage")
+
+
+def _parse_join_address(builder: TopologyBuilder, key: str, text: str, listener_name: str) -> Address:
+    """Parse a join address. If it has no port, an agent dials the number of its own gossip port."""
+    listener = builder.workloads[key].find_listener(listener_name)
+    address = parse_address(text, parse_port(listener.number) if listener else None)
+    # an annotation on each discovered pod can set the port
+    return address._replace(port=None) if address.provider == "k8s" else address
+
+
+def _connect_lan_join(builder: TopologyBuilder, key: str, text: str) -> None:
+    """Connect an agent to the servers at one of its LAN join addresses."""
+    address = _parse_join_address(builder, key, text, "serflan-tcp")
+    builder.connect_to_discovery(key, address)
+    target = SERVERS if _discovers_own_servers(builder, address, text) else builder.resolve_servers(address)
+    if target != SERVERS:
+        _connect_foreign_servers(builder, key, target, address, "LAN gossip")
+    elif address.port and builder.workloads[SERVERS].find_listener(address.port, "UDP") is None:
+        target = builder.add_component_at("closed-join", "Closed join port", address._replace(is_in_cluster=True))
+        purpose = "Join attempts, which fail because the servers use another port"
+        builder.connect_to_address(key, target, address, purpose, encryption=builder.get_gossip_encryption(key))
+    elif key != SERVERS:
+        builder.connect_to_listeners(key, SERVERS, "server")
+        builder.connect_to_listeners(key, SERVERS, "serflan-*")
+        builder.connect_to_listeners(SERVERS, key, "serflan-*")
+
+
+def _discovers_own_servers(builder: TopologyBuilder, address: Address, text: str) -> bool:
+    """Return whether a Kubernetes auto-join string selects the release's servers by namespace and labels."""
+    servers = builder.workloads.get(SERVERS)
+    if servers is None or not (address.provider and address.is_in_cluster):
+        return False
+    arguments = dict(re.findall(r'(\w+)=("[^"]*"|\S+)', text.replace('\\"', '"')))
+    namespace, selector = arguments.get("namespace", "default"), arguments.get("label_selector", "")
+    terms = (re.fullmatch(r"\s*([\w./-]+)\s*==?\s*([\w.-]*)\s*", term) for term in selector.strip('"').split(","))
+    return namespace.strip('"') in (servers.namespace, "${NAMESPACE}") and all(
+        servers.labels.get(term[1]) == term[2] for term in terms if term
+    )
 
 
 def _list_join_addresses(builder: TopologyBuilder, key: str, suffix: str) -> list[str]:
@@ -73,8 +103,14 @@ def list_strings(configuration: Mapping[str, Any], option: str) -> list[str]:
 
 def _connect_foreign_servers(builder: TopologyBuilder, key: str, target: str, address: Address, pool: str) -> None:
     """Connect an agent to servers outside the release. Gossip flows both ways, and so does RPC between servers."""
-    rpc_port = Port(bundle.load_table("network")["default_ports"]["rpc"])
-    builder.connect(key, target, [rpc_port], builder.get_tls_encryption(key), "RPC")
-    builder.connect(key, target, list_known_ports(address, "TCP", "UDP"), builder.get_gossip_encryption(key), pool)
+    # the servers announce their RPC port through gossip, so the objects do not contain it
+    purpose, encryption = (
+        "RPC, at the port that the servers announce (8300 by default)",
+        builder.get_tls_encryption(key),
+    )
+    builder.connect(key, target, [], encryption, purpose)
+    builder.connect_to_address(
+        key, target, address, pool, encryption=builder.get_gossip_encryption(key), protocols=("TCP", "UDP")
+    )
     builder.connect_to_listeners(target, key, "serfwan-*" if pool == "WAN gossip" else "serflan-*")
     builder.connect_to_listeners(target, key, "server")

@@ -1,5 +1,6 @@
 """Collect the components and connections of a topology while the objects are read."""
 
+import re
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
@@ -58,6 +59,12 @@ class TopologyBuilder:
         injector = self.workloads.get("connect-injector")
         return injector is not None and injector.get_flag("default-enable-metrics") == "true"
 
+    @property
+    def has_wan_federation(self) -> bool:
+        """Whether the servers reach other datacenters through the mesh gateway."""
+        configuration = self.agents[SERVERS].configuration if SERVERS in self.agents else {}
+        return bool(get_map(configuration, "connect").get("enable_mesh_gateway_wan_federation"))
+
     def list_open_listeners(self, key: str) -> list[Listener]:
         """Return all listeners of a workload, except a metrics port that is closed because metrics are disabled."""
         workload = self.workloads[key]
@@ -84,20 +91,57 @@ class TopologyBuilder:
         self.components[key] = component._replace(details={**component.details, **added})
 
     def add_component_at(self, key: str, title: str, address: Address) -> str:
-        """Add the component at an address, or add the address to the component's details. Return its key."""
-        self.add_component(key, title, "cluster" if address.is_in_cluster else "outside")
+        """Add the component at an address, or add the address to the component's details. Return its key.
+
+        Addresses on different sides of the cluster boundary get different components.
+        """
+        location: Location = "cluster" if address.is_in_cluster else "outside"
+        role = key
+        if key in self.components and self.components[key].location != location:
+            key = f"{key}/{location}"
+        self.components.setdefault(key, Component(key, role, title, location))
         self.add_details(key, **{f"host {address.host}": address.host})
         return key
 
+    def find_service(self, address: Address) -> Mapping[str, Any] | None:
+        """Return the release's Service that a host name refers to, directly or through one of its pods."""
+        for service in self.select_objects("Service"):
+            name, namespace = (re.escape(str(get_map(service, "metadata").get(key))) for key in ("name", "namespace"))
+            if re.fullmatch(rf"({name}-[0-9]+\.)?{name}(\.{namespace}(\.svc(\..*)?)?)?", address.host):
+                return service
+        return None
+
+    def is_server_address(self, address: Address) -> bool:
+        """Return whether a host name refers to the release's own servers."""
+        servers = self.workloads.get(SERVERS)
+        if servers is None:
+            return False
+        host = address.host.replace("${CONSUL_FULLNAME}-server", servers.name)
+        service = self.find_service(Address(host.replace("${NAMESPACE}", servers.namespace)))
+        return service is not None and servers.has_labels(get_map(get_map(service, "spec"), "selector"))
+
     def resolve_servers(self, address: Address) -> str:
         """Return the key of the Consul servers at an address, adding them if they are not the release's servers."""
-        servers = self.workloads.get(SERVERS)
-        if servers is not None and address.is_in_cluster:
-            names = {servers.name, "${CONSUL_FULLNAME}-server"}
-            if address.host.startswith("auto-join") or names & {*address.host.split(".")}:
-                return SERVERS
+        if self.is_server_address(address):
+            return SERVERS
         title = "Servers of another release" if address.is_in_cluster else "External servers"
         return self.add_component_at(EXTERNAL_SERVERS, title, address)
+
+    def connect_to_address(
+        self,
+        source: str,
+        target: str,
+        address: Address,
+        purpose: str,
+        *,
+        encryption: str = "",
+        protocols: Sequence[str] = ("TCP",),
+        is_common: bool = False,
+    ) -> None:
+        """Add a connection to an address, with its port if that is known. The URL scheme is the default encryption."""
+        ports = [Port(address.port, protocol) for protocol in protocols if address.port]
+        encryption = encryption or address.encryption
+        self.connect(source, target, ports, encryption, purpose, is_common=is_common, address=address)
 
     def connect(
         self,
@@ -109,10 +153,12 @@ class TopologyBuilder:
         *,
         via: str = "",
         is_common: bool = False,
+        address: Address | None = None,
     ) -> None:
-        """Add a connection, or extend the connection that has the same ends and encryption."""
+        """Add a connection, or extend the connection that has the same ends, host and encryption."""
+        host = address._replace(port=None, scheme="") if address and target not in self.workloads else None
         # gossip stays separate, because it is not protected by TLS even if both are disabled
-        key = Connection(source, target, (), encryption, via, is_common), "gossip" in purpose
+        key = Connection(source, target, (), encryption, via, is_common, host), "gossip" in purpose
         uses: list[tuple[Port | None, str]] = [(port, purpose) for port in ports]
         self._uses.setdefault(key, {}).update(dict.fromkeys(uses or [(None, purpose)]))
 
@@ -169,8 +215,3 @@ class TopologyBuilder:
 def get_gateway_name(workload: Workload) -> str:
     """Return the name of a gateway in Consul."""
     return str(workload.annotations.get("consul.hashicorp.com/gateway-consul-service-name") or workload.name)
-
-
-def list_known_ports(address: Address, *protocols: str) -> list[Port]:
-    """Return an address's port for each protocol (TCP by default), or nothing if the port is unknown."""
-    return [Port(address.port, protocol) for protocol in protocols or ("TCP",)] if address.port else []

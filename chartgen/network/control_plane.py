@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from chartgen.kubernetes.accessors import get_map
 from chartgen.network.addresses import parse_address, parse_port
 from chartgen.network.agents import list_strings
-from chartgen.network.builder import API_PORT, TopologyBuilder, list_known_ports
+from chartgen.network.builder import API_PORT, TopologyBuilder
 from chartgen.network.model import EXTERNAL_SERVERS, KUBERNETES_API, REMOTE, SERVERS, Component, Port
 from chartgen.network.workloads import Workload, list_maps
 
@@ -35,7 +35,7 @@ def connect_to_configured_servers(builder: TopologyBuilder, key: str, workload: 
         address = parse_address(host)._replace(port=parse_port(port))
         target = builder.resolve_servers(address)
         builder.connect_to_discovery(key, address)
-        builder.connect(key, target, list_known_ports(address), "TLS" if has_tls else "none", purpose)
+        builder.connect_to_address(key, target, address, purpose, encryption="TLS" if has_tls else "none")
 
     if host := environment.get("CONSUL_ADDRESSES"):
         has_tls = environment.get("CONSUL_USE_TLS") == "true"
@@ -48,7 +48,7 @@ def connect_to_configured_servers(builder: TopologyBuilder, key: str, workload: 
     if url := environment.get("CONSUL_HTTP_ADDR"):
         address = parse_address(url)
         if "HOST_IP" in address.host and "client" in builder.workloads:
-            builder.connect(key, "client", list_known_ports(address), address.encryption, "HTTP API")
+            builder.connect_to_address(key, "client", address, "HTTP API")
         elif not address.is_loopback:
             connect(address.host, address.port, "HTTP API", has_tls=address.scheme == "https")
 
@@ -68,7 +68,7 @@ def connect_to_kubernetes(builder: TopologyBuilder) -> None:
 def _connect_auth_methods(builder: TopologyBuilder) -> None:
     """Connect the servers that verify ACL logins to the API server, at the address that the auth methods have."""
     url = next(filter(None, (job.get_flag("auth-method-host") for job in builder.jobs)), "")
-    address = parse_address(url, API_PORT.number)
+    address = parse_address(url or "kubernetes.default.svc", API_PORT.number)
     has_acls = SERVERS in builder.agents and get_map(builder.agents[SERVERS].configuration, "acl").get("enabled")
     callers = [SERVERS] if has_acls else []
     foreign = REMOTE if SERVERS in builder.agents else EXTERNAL_SERVERS
@@ -76,7 +76,7 @@ def _connect_auth_methods(builder: TopologyBuilder) -> None:
         callers.append(foreign)
     for caller in callers:
         builder.add_component(KUBERNETES_API, "Kubernetes API server", address=address.host if url else "")
-        builder.connect(caller, KUBERNETES_API, list_known_ports(address), "TLS", "Verifies ACL logins")
+        builder.connect_to_address(caller, KUBERNETES_API, address, "Verifies ACL logins", encryption="TLS")
 
 
 def _connect_webhooks(builder: TopologyBuilder, injector: Workload) -> None:
@@ -94,20 +94,20 @@ def connect_to_vault(builder: TopologyBuilder) -> None:
     """Add the connections of Vault Agent sidecars, and of servers that use Vault as the mesh CA."""
     for url in _iter_ca_addresses(builder):
         address = parse_address(url)
-        builder.add_component_at("vault", "Vault", address)
-        builder.connect(SERVERS, "vault", list_known_ports(address), address.encryption, "Mesh CA")
+        builder.connect_to_address(SERVERS, builder.add_component_at("vault", "Vault", address), address, "Mesh CA")
     for key, workload in _list_pods(builder):
         if workload.annotations.get("vault.hashicorp.com/agent-inject") != "true":
             continue
         if url := str(workload.annotations.get("vault.hashicorp.com/service") or ""):
             address = parse_address(url)
-            builder.add_component_at("vault", "Vault", address)
-            builder.connect(key, "vault", list_known_ports(address), address.encryption, "Secrets", is_common=True)
+            vault = builder.add_component_at("vault", "Vault", address)
+            builder.connect_to_address(key, vault, address, "Secrets", is_common=True)
         else:
-            builder.add_component("vault", "Vault", "outside", agent="address set by the Vault Agent injector")
-            builder.connect(key, "vault", [], "unknown", "Secrets", is_common=True)
+            vault = builder.add_component("vault", "Vault", "outside", agent="address set by the Vault Agent injector")
+            purpose = "Secrets, from the injector's Vault address, which may be inside or outside the cluster"
+            builder.connect(key, vault, [], "unknown", purpose, is_common=True)
         builder.add_component(KUBERNETES_API, "Kubernetes API server")
-        builder.connect("vault", KUBERNETES_API, [], "TLS", "Verifies Vault logins", is_common=True)
+        builder.connect(vault, KUBERNETES_API, [], "TLS", "Verifies Vault logins", is_common=True)
 
 
 def _iter_ca_addresses(builder: TopologyBuilder) -> Iterator[str]:

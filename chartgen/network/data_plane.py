@@ -1,10 +1,9 @@
 """Find the connections between mesh workloads, gateways and other datacenters."""
 
 from chartgen import bundle
-from chartgen.kubernetes.accessors import get_map
 from chartgen.network.addresses import parse_address
 from chartgen.network.agents import list_option_strings
-from chartgen.network.builder import TopologyBuilder, list_known_ports
+from chartgen.network.builder import TopologyBuilder
 from chartgen.network.control_plane import connect_to_configured_servers
 from chartgen.network.model import MESH, REMOTE, SERVERS, Port
 from chartgen.network.workloads import Workload
@@ -62,7 +61,7 @@ def _connect_mesh_gateway(builder: TopologyBuilder, injector: Workload | None) -
     """Connect the mesh gateway to federated datacenters, peers and partitions, as far as they are enabled."""
     configuration = builder.agents[SERVERS].configuration if SERVERS in builder.agents else {}
     flags = injector.flags if injector is not None else {}
-    is_federated = bool(get_map(configuration, "connect").get("enable_mesh_gateway_wan_federation"))
+    is_federated = builder.has_wan_federation
     is_peered = flags.get("enable-peering") == ["true"]
     kinds = {
         "federated datacenters": is_federated or bool(configuration.get("retry_join_wan")),
@@ -77,20 +76,27 @@ def _connect_mesh_gateway(builder: TopologyBuilder, injector: Workload | None) -
     primary = configuration.get("primary_datacenter")
     if primary and primary != configuration.get("datacenter"):
         builder.add_details(REMOTE, primary=f"primary: {primary}")
-    primary_gateways = [*map(parse_address, list_option_strings(builder, SERVERS, "primary_gateways"))]
-    for address in primary_gateways:
-        builder.add_component_at(REMOTE, "", address)
-        builder.connect_to_discovery(SERVERS, address)
-    ports = [port for address in primary_gateways for port in list_known_ports(address)]
-    builder.connect("mesh-gateway", REMOTE, ports, "mTLS", _TRAFFIC)
+    # the gateway dials what each datacenter announces; `primary_gateways` is only for the servers
+    builder.connect("mesh-gateway", REMOTE, [], "mTLS", _TRAFFIC)
     if is_federated:
+        builder.connect("mesh-gateway", REMOTE, [], "mTLS", "WAN federation")
         builder.connect_to_listeners(SERVERS, "mesh-gateway", "gateway", "WAN federation")
         builder.connect_to_listeners("mesh-gateway", SERVERS, "server", "WAN federation")
-        if primary_gateways or "primary" in builder.components[REMOTE].details:
-            # a secondary's servers dial the primary's gateways directly until their own gateway is registered
-            builder.connect(SERVERS, REMOTE, ports, "mTLS", "First contact with the primary")
+        _connect_primary_gateways(builder)
     if is_peered and SERVERS in builder.workloads:
         _connect_peering(builder)
+
+
+def _connect_primary_gateways(builder: TopologyBuilder) -> None:
+    """Connect a secondary's servers to the primary's gateways, which they dial until their own gateway is registered."""
+    purpose = "First contact with the primary"
+    addresses = [*map(parse_address, list_option_strings(builder, SERVERS, "primary_gateways"))]
+    for address in addresses:
+        target = builder.add_component_at(REMOTE, "Gateways of the primary", address)
+        builder.connect_to_discovery(SERVERS, address)
+        builder.connect_to_address(SERVERS, target, address, purpose, encryption="mTLS")
+    if not addresses and "primary" in builder.components[REMOTE].details:
+        builder.connect(SERVERS, REMOTE, [], "mTLS", purpose)
 
 
 def _connect_peering(builder: TopologyBuilder) -> None:

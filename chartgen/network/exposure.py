@@ -52,6 +52,8 @@ def _connect_entry(
         caller = _add_caller(builder, target)
     port, encryption = build_port(number, listener.protocol, listener.number), builder.get_encryption(key, listener)
     builder.connect(caller, target, [port], encryption, listener.purpose, via=via)
+    if caller == REMOTE and listener.name == "gateway" and builder.has_wan_federation:
+        builder.connect(caller, target, [port], encryption, "WAN federation", via=via)
     # every member of a gossip pool also opens connections to every other member
     if listener.name.startswith("serflan"):
         has_one_pool = any(
@@ -146,7 +148,8 @@ def _connect_ingress(builder: TopologyBuilder, spec: Mapping[str, Any], services
                 caller = _add_caller(builder, target)
                 builder.add_details(caller, **{f"host {host}": str(host or "")})
                 ports = [build_port(443 if has_tls else 80, "TCP", listener.number)]
-                builder.connect(caller, target, ports, "TLS" if has_tls else "none", listener.purpose, via="Ingress")
+                purpose = f"{listener.purpose}, if the Ingress controller uses the standard port"
+                builder.connect(caller, target, ports, "TLS" if has_tls else "none", purpose, via="Ingress")
 
 
 def _connect_wan_address(builder: TopologyBuilder) -> None:

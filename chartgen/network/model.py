@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Mapping
 from typing import Literal, NamedTuple
 
-from chartgen.network.addresses import parse_port
+from chartgen.network.addresses import Address, parse_port
 
 # `node` is inside the cluster, once on every node
 Location = Literal["cluster", "node", "outside"]
@@ -61,6 +61,8 @@ class Connection(NamedTuple):
     via: str = ""
     # whether most pods have such a connection, as for metrics
     is_common: bool = False
+    # the address that the source is configured to dial, without its port; None if it dials the release's own pods
+    address: Address | None = None
 
     @property
     def ports(self) -> tuple[Port, ...]:

@@ -6,8 +6,8 @@ from collections.abc import Iterator
 from contextlib import suppress
 
 from chartgen.kubernetes.accessors import get_map
-from chartgen.network.addresses import parse_address, parse_port
-from chartgen.network.builder import TopologyBuilder, list_known_ports
+from chartgen.network.addresses import Address, parse_address, parse_port
+from chartgen.network.builder import TopologyBuilder
 from chartgen.network.model import MESH, SERVERS, Port
 from chartgen.network.workloads import Workload, list_maps
 from chartgen.values import tree
@@ -73,13 +73,17 @@ def _connect_agent_metrics(builder: TopologyBuilder, key: str) -> None:
     for option in ("dogstatsd_addr", "statsd_address", "statsite_address"):
         text = str(get_map(configuration, "telemetry").get(option) or "")
         if text and not text.startswith("unix:") and not (address := parse_address(text)).is_loopback:
-            ports = list_known_ports(address, "TCP" if option == "statsite_address" else "UDP")
-            builder.connect(key, builder.add_component_at("statsd", "StatsD server", address), ports, "none", "Metrics")
+            if option == "dogstatsd_addr" and address.is_in_cluster and address.host.startswith(_DATADOG):
+                target = builder.add_component(_DATADOG, "Datadog Agent", "node", host=address.host)
+            else:
+                target = builder.add_component_at("statsd", "StatsD server", address)
+            protocol = "TCP" if option == "statsite_address" else "UDP"
+            builder.connect_to_address(key, target, address, "Metrics", encryption="none", protocols=[protocol])
     for option in ("circonus_api_url", "circonus_submission_url"):
         if text := str(get_map(configuration, "telemetry").get(option) or ""):
             address = parse_address(text)
             target = builder.add_component_at("circonus", "Circonus", address)
-            builder.connect(key, target, list_known_ports(address), address.encryption, "Metrics")
+            builder.connect_to_address(key, target, address, "Metrics")
     if any(name.startswith("ad.datadoghq.com/") and name.endswith(".checks") for name in workload.annotations):
         builder.add_component(_DATADOG, "Datadog Agent", "node")
         builder.connect_to_listeners(
@@ -87,25 +91,20 @@ def _connect_agent_metrics(builder: TopologyBuilder, key: str) -> None:
         )
     url = tree.get_value(configuration, ("ui_config", "metrics_proxy", "base_url"))
     if url and key == SERVERS:
-        address = parse_address(str(url))
-        if address.is_in_cluster and address.host.startswith(_PROMETHEUS):
-            target = builder.add_component(_PROMETHEUS, "Prometheus", host=address.host)
-        else:
-            target = builder.add_component_at("ui-metrics", "Metrics provider", address)
-        ports = [
-            port._replace(target=_find_target_port(builder, address.host, port)) for port in list_known_ports(address)
-        ]
-        builder.connect(key, target, ports, address.encryption, "Metrics for the UI")
+        _connect_metrics_provider(builder, parse_address(str(url)))
 
 
-def _find_target_port(builder: TopologyBuilder, host: str, port: Port) -> int | None:
-    """Return the container port behind a port of one of the release's Services, or None if there is no such Service."""
-    for service in builder.select_objects("Service"):
-        if get_map(service, "metadata").get("name") == host.partition(".")[0]:
-            for service_port in list_maps(service, "spec", "ports"):
-                if service_port.get("port") == port.number:
-                    return parse_port(service_port.get("targetPort"))
-    return None
+def _connect_metrics_provider(builder: TopologyBuilder, address: Address) -> None:
+    """Connect the servers to the metrics provider of the UI, which may be the release's own Prometheus."""
+    service = builder.find_service(address)
+    is_prometheus = service is not None if _PROMETHEUS in builder.workloads else address.is_in_cluster
+    if is_prometheus and address.host.startswith(_PROMETHEUS):
+        target = builder.add_component(_PROMETHEUS, "Prometheus", host=address.host)
+    else:
+        target = builder.add_component_at("ui-metrics", "Metrics provider", address)
+    targets = {port.get("port"): parse_port(port.get("targetPort")) for port in list_maps(service, "spec", "ports")}
+    ports = [Port(address.port, target=targets.get(address.port))] if address.port else []
+    builder.connect(SERVERS, target, ports, address.encryption, "Metrics for the UI", address=address)
 
 
 def _connect_exporters(builder: TopologyBuilder, collector: Workload) -> None:
@@ -130,4 +129,4 @@ def _connect_exporters(builder: TopologyBuilder, collector: Workload) -> None:
                 if path and path[-1] in ("endpoint", "http_collector_endpoint") and isinstance(url, str):
                     address = parse_address(url)
                     target = builder.add_component_at("exporter", "Metrics backend", address)
-                    builder.connect(_COLLECTOR, target, list_known_ports(address), address.encryption, "OTLP")
+                    builder.connect_to_address(_COLLECTOR, target, address, "OTLP")

@@ -35,6 +35,7 @@ class Workload:
     def __init__(self, data: Mapping[str, Any], role: str = "") -> None:
         """Read a workload. `role` replaces the pods' `component` label, which may be unknown until install time."""
         self.kind, self.name = str(data.get("kind")), str(get_map(data, "metadata").get("name"))
+        self.namespace = str(get_map(data, "metadata").get("namespace"))
         self.spec = get_map(data, "spec")
         template = get_map(self.spec, "template")
         self.pod = get_map(template, "spec")

@@ -113,6 +113,9 @@ def _iter_url_ports(text: str) -> Iterator[int]:
 def _iter_address_ports(address: str, default: int | None) -> Iterator[int]:
     if "://" in address:
         yield from _iter_url_ports(address)
+    elif "provider=k8s" in address:
+        # an annotation on the discovered pods can set the port
+        return
     elif not _LOCAL.match(address) and (port := next(iter(re.findall(r":(\d+)$", address)), default)):
         yield int(port)
 

@@ -102,7 +102,7 @@ def test_vault_as_mesh_ca_has_its_port() -> None:
     [
         ("https://user:password@example.com/path?token=x", Address("example.com", 443, "https")),
         ("provider=aws secret_access_key=x", Address("auto-join (aws)", 1, provider="aws")),
-        ("exec=discover -q addrs key=x", Address("found at run time", 1)),
+        ("exec=discover -q addrs key=x", Address("found at run time")),
         ("2001:db8::1", Address("[2001:db8::1]", 1)),
         ("[2001:db8::1]:8302", Address("[2001:db8::1]", 8302)),
         ("consul-server.other.svc:9301", Address("consul-server.other.svc", 9301, is_in_cluster=True)),
@@ -162,5 +162,5 @@ def test_collector_sidecar_serves_metrics_on_the_default_scrape_port(has_metrics
 
 def test_secondary_servers_verify_logins_at_the_auth_method_host() -> None:
     connections = derive_topology(get_objects(ROOT / "examples" / "federation-secondary.yaml")).connections
-    [uses] = [connection.uses for connection in connections if connection[:2] == ("server", "kubernetes")]
-    assert [port.number for port, purpose in uses if port and purpose == "Verifies ACL logins"] == [6443]
+    [login] = [each for each in connections if each.source == "server" and each.purpose == "Verifies ACL logins"]
+    assert [port.number for port in login.ports] == [6443]
