@@ -86,8 +86,10 @@ def build_scene(new: Topology, old: Topology | None = None) -> Scene:
 
 def _select_drawn_parts(topology: Topology) -> tuple[dict[str, Component], list[Arrow]]:
     """Return the components and arrows to draw. Connections that would clutter the diagram become details."""
-    components, drawn = dict(topology.components), []
-    for connection in topology.connections:
+    components = {key: component for key, component in topology.components.items() if component.is_drawn}
+    connections = [connection for connection in topology.connections if components.keys() >= set(connection[:2])]
+    drawn = []
+    for connection in connections:
         source, target = components[connection.source], components[connection.target]
         ports = ", ".join(_list_dialed_ports(connection.ports))
         if source == target:
@@ -95,12 +97,12 @@ def _select_drawn_parts(topology: Topology) -> tuple[dict[str, Component], list[
         elif not connection.is_common or SERVERS in connection[:2]:
             drawn.append(connection)
             continue
-        elif connection.purpose == "Metrics":
+        elif connection.purpose.startswith("Metrics"):
             owner, text = target, f"scraped on {ports}"
         else:
             owner, text = source, f"calls {target.title} {ports}".rstrip()
         components[owner.key] = owner._replace(details={**owner.details, text: text})
-    for connection in topology.connections:
+    for connection in connections:
         # Prometheus and Vault keep one arrow even if the release has no servers
         connected = {key for other in drawn for key in other[:2]} if connection.is_common else set(components)
         if not connected.issuperset(connection[:2]):

@@ -3,11 +3,11 @@
 from collections.abc import Iterator
 from typing import TypeAlias
 
+from chartgen.network.builder import API_PORT
+from chartgen.network.exposure import NODE_ROUTES
 from chartgen.network.model import KUBERNETES_API, Connection, OpenPort, Port, Topology, format_ports
 
 _OUTSIDE_THE_CHART = "set outside the chart"
-# two ways to listen at the same address, which is that of the pod's node
-_NODE_ADDRESS = ("host port", "host network")
 # a port that the mesh gateway announces, but that the chart does not open
 _ANNOUNCED = "WAN address"
 _ExposedPorts: TypeAlias = dict[tuple[str, str], list[Port]]
@@ -21,7 +21,7 @@ def group_connection_rows(new: Topology, old: Topology | None) -> dict[bool, lis
         cells = (
             source.full_title,
             target.full_title + _describe_route(topology, connection),
-            ", ".join(format_ports(connection.ports)) or _OUTSIDE_THE_CHART,
+            _describe_ports(connection),
             _format_encryption(connection.encryption),
             connection.purpose,
         )
@@ -31,22 +31,31 @@ def group_connection_rows(new: Topology, old: Topology | None) -> dict[bool, lis
     return groups
 
 
+def _describe_ports(connection: Connection) -> str:
+    """Return the ports of a connection, with a note if the objects do not show the port behind them."""
+    text, address = ", ".join(format_ports(connection.ports)), connection.address
+    is_api_service = address is None or address.host.split(".")[:2] in (["kubernetes"], ["kubernetes", "default"])
+    if connection.target == KUBERNETES_API and is_api_service and connection.ports == (API_PORT,):
+        return f"{text} → the endpoint's port (often 6443)"
+    return text or _OUTSIDE_THE_CHART
+
+
 def _describe_route(topology: Topology, connection: Connection) -> str:
     """Return the suffix of a target's title: the host that is dialed, or the way into the cluster."""
     if address := connection.address:
         namespace = address.possible_namespace
         return f" at {address.host}" + (f" (inside the cluster if `{namespace}` is a namespace)" if namespace else "")
+    if connection.via == _ANNOUNCED:
+        return f" (via {_ANNOUNCED}, which you must route to the gateway)"
     if connection.via:
         return f" (via {connection.via})"
     source, target = topology.components[connection.source], topology.components[connection.target]
     if source.location != "outside" or not target.is_installed:
         return ""
-    # agents dial the address that an agent advertises; only peers are given the address of a Service
-    ways = (*_NODE_ADDRESS, "LoadBalancer", "NodePort") if "Peering" in connection.purpose else _NODE_ADDRESS
+    # agents and peers dial the address that an agent advertises, which is never that of a Service
     exposed = _group_exposed_ports(topology)
-    for way in ways:
-        reached = {Port(port.target or port.number, port.protocol) for port in exposed.get((target.key, way), ())}
-        if reached.issuperset(connection.ports):
+    for way in NODE_ROUTES:
+        if set(connection.ports) <= set(exposed.get((target.key, way), ())):
             return f" (via {way})"
     return " (via pod addresses, which must be routable)"
 
@@ -107,7 +116,7 @@ def _describe_plaintext(topology: Topology, key: str, via: str, ports: list[Port
 
 def _is_exposed(exposed: _ExposedPorts, key: str, via: str, port: Port) -> bool:
     """Return whether a component is reachable at the address that `via` and `port` describe."""
-    ways = _NODE_ADDRESS if via in _NODE_ADDRESS else (via,)
+    ways = NODE_ROUTES if via in NODE_ROUTES else (via,)
     known = {_identify_exposed_port(other) for way in ways for other in exposed.get((key, way), ())}
     return _identify_exposed_port(port) in known
 

@@ -65,6 +65,12 @@ class TopologyBuilder:
         configuration = self.agents[SERVERS].configuration if SERVERS in self.agents else {}
         return bool(get_map(configuration, "connect").get("enable_mesh_gateway_wan_federation"))
 
+    @property
+    def has_peering(self) -> bool:
+        """Whether the release's own servers can peer with other clusters."""
+        injector = self.workloads.get("connect-injector")
+        return SERVERS in self.workloads and injector is not None and injector.get_flag("enable-peering") == "true"
+
     def list_open_listeners(self, key: str) -> list[Listener]:
         """Return all listeners of a workload, except a metrics port that is closed because metrics are disabled."""
         workload = self.workloads[key]
@@ -82,6 +88,11 @@ class TopologyBuilder:
         """Add a component that the chart does not create, unless it exists. Return its key."""
         self.components.setdefault(key, Component(key, key, title, location))
         self.add_details(key, **details)
+        return key
+
+    def add_table_component(self, key: str, title: str) -> str:
+        """Add a component that the diagram omits, unless it exists. Return its key."""
+        self.components.setdefault(key, Component(key, key, title, is_drawn=False))
         return key
 
     def add_details(self, key: str, **details: str) -> None:
@@ -174,11 +185,17 @@ class TopologyBuilder:
             ports, encryption = ([Port(443)], "TLS") if address.provider in _PUBLIC_CLOUDS else ([], "unknown")
             self.connect(source, target, ports, encryption, purpose, is_common=True)
 
-    def connect_to_listeners(self, source: str, target: str, pattern: str, purpose: str = "") -> None:
-        """Add a connection to the ports of a workload whose names match a glob."""
+    def connect_to_listeners(
+        self, source: str, target: str, pattern: str, purpose: str = "", *, encryption: str = ""
+    ) -> None:
+        """Add a connection to the ports of a workload whose names match a glob.
+
+        `purpose` and `encryption` replace those of the listeners, as for traffic that a gateway passes through.
+        """
         for listener in self.workloads[target].select_listeners(pattern):
             port = Port(parse_port(listener.number), listener.protocol)
-            self.connect(source, target, [port], self.get_encryption(target, listener), purpose or listener.purpose)
+            protection = encryption or self.get_encryption(target, listener)
+            self.connect(source, target, [port], protection, purpose or listener.purpose)
 
     def get_encryption(self, key: str, listener: Listener) -> str:
         """Return how the traffic to a workload's listener is encrypted."""

@@ -74,9 +74,11 @@ def _connect_auth_methods(builder: TopologyBuilder) -> None:
     foreign = REMOTE if SERVERS in builder.agents else EXTERNAL_SERVERS
     if url and foreign in builder.components:
         callers.append(foreign)
+    has_setup_job = any("server-acl-init" in job.script for job in builder.jobs)
+    purpose = "Verifies ACL logins" + ("" if has_setup_job else ", if a Kubernetes auth method exists")
     for caller in callers:
         builder.add_component(KUBERNETES_API, "Kubernetes API server", address=address.host if url else "")
-        builder.connect_to_address(caller, KUBERNETES_API, address, "Verifies ACL logins", encryption="TLS")
+        builder.connect_to_address(caller, KUBERNETES_API, address, purpose, encryption="TLS")
 
 
 def _connect_webhooks(builder: TopologyBuilder, injector: Workload) -> None:
@@ -107,7 +109,8 @@ def connect_to_vault(builder: TopologyBuilder) -> None:
             purpose = "Secrets, from the injector's Vault address, which may be inside or outside the cluster"
             builder.connect(key, vault, [], "unknown", purpose, is_common=True)
         builder.add_component(KUBERNETES_API, "Kubernetes API server")
-        builder.connect(vault, KUBERNETES_API, [], "TLS", "Verifies Vault logins", is_common=True)
+        purpose = "Verifies Vault logins, if Vault uses the Kubernetes auth method"
+        builder.connect(vault, KUBERNETES_API, [], "TLS", purpose, is_common=True)
 
 
 def _iter_ca_addresses(builder: TopologyBuilder) -> Iterator[str]:

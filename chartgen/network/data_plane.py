@@ -5,7 +5,7 @@ from chartgen.network.addresses import parse_address
 from chartgen.network.agents import list_option_strings
 from chartgen.network.builder import TopologyBuilder
 from chartgen.network.control_plane import connect_to_configured_servers
-from chartgen.network.model import MESH, REMOTE, SERVERS, Port
+from chartgen.network.model import GATEWAY_PEERING, MESH, REMOTE, SERVERS, Port
 from chartgen.network.workloads import Workload
 
 _TRAFFIC = "Service traffic"
@@ -27,7 +27,10 @@ def connect_proxies(builder: TopologyBuilder) -> None:
             continue
         if workload.role in ("ingress-gateway", "mesh-gateway"):
             _connect_to_sidecars(builder, key)
-        if workload.role in ("mesh-gateway", "terminating-gateway"):
+        if workload.role == "mesh-gateway":
+            purpose = f"{_TRAFFIC}, in mesh gateway mode local; in other modes, proxies dial the other side directly"
+            builder.connect_to_listeners(MESH, key, "gateway", purpose)
+        if workload.role == "terminating-gateway":
             builder.connect_to_listeners(MESH, key, "gateway")
         if workload.role == "consul-telemetry-collector" and injector.get_flag("enable-telemetry-collector") == "true":
             builder.connect_to_listeners(MESH, key, "proxy")
@@ -62,10 +65,9 @@ def _connect_mesh_gateway(builder: TopologyBuilder, injector: Workload | None) -
     configuration = builder.agents[SERVERS].configuration if SERVERS in builder.agents else {}
     flags = injector.flags if injector is not None else {}
     is_federated = builder.has_wan_federation
-    is_peered = flags.get("enable-peering") == ["true"]
     kinds = {
         "federated datacenters": is_federated or bool(configuration.get("retry_join_wan")),
-        "cluster peers": is_peered,
+        "cluster peers": flags.get("enable-peering") == ["true"],
         "other partitions": flags.get("enable-partitions") == ["true"],
     }
     if not any(kinds.values()):
@@ -83,7 +85,7 @@ def _connect_mesh_gateway(builder: TopologyBuilder, injector: Workload | None) -
         builder.connect_to_listeners(SERVERS, "mesh-gateway", "gateway", "WAN federation")
         builder.connect_to_listeners("mesh-gateway", SERVERS, "server", "WAN federation")
         _connect_primary_gateways(builder)
-    if is_peered and SERVERS in builder.workloads:
+    if builder.has_peering:
         _connect_peering(builder)
 
 
@@ -101,8 +103,10 @@ def _connect_primary_gateways(builder: TopologyBuilder) -> None:
 
 def _connect_peering(builder: TopologyBuilder) -> None:
     """Add both paths between the servers of peered clusters. The user's Mesh resource selects one of them."""
-    direct, through_gateways = "Peering (default path)", "Peering (with peerThroughMeshGateways)"
+    direct = "Peering (default path)"
     builder.connect(SERVERS, REMOTE, [], "TLS", direct)
     builder.connect_to_listeners(REMOTE, SERVERS, "grpc", direct)
-    builder.connect_to_listeners(SERVERS, "mesh-gateway", "gateway", through_gateways)
-    builder.connect_to_listeners("mesh-gateway", SERVERS, "grpc", through_gateways)
+    # the gateways pass the stream through, and the dialing server presents no certificate
+    builder.connect_to_listeners(SERVERS, "mesh-gateway", "gateway", GATEWAY_PEERING, encryption="TLS")
+    builder.connect("mesh-gateway", REMOTE, [], "TLS", GATEWAY_PEERING)
+    builder.connect_to_listeners("mesh-gateway", SERVERS, "grpc", GATEWAY_PEERING)

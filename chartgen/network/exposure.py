@@ -6,7 +6,7 @@ from typing import Any
 from chartgen.kubernetes.accessors import get_map
 from chartgen.network.addresses import parse_address, parse_port
 from chartgen.network.builder import TopologyBuilder
-from chartgen.network.model import REMOTE, SERVERS, Component, Port, build_port
+from chartgen.network.model import GATEWAY_PEERING, REMOTE, SERVERS, Component, Port, build_port
 from chartgen.network.workloads import Listener, list_maps
 
 # the Services that are components of their own, by `component` label
@@ -20,6 +20,8 @@ _CALLERS = {
     SERVERS: ("agents", "External agents and proxies"),
     "client": ("nodes", "Node network"),
 }
+# the ways into the cluster that lead to a pod's own node
+NODE_ROUTES = ("host port", "host network")
 
 
 def connect_entry_points(builder: TopologyBuilder) -> None:
@@ -51,9 +53,15 @@ def _connect_entry(
     else:
         caller = _add_caller(builder, target)
     port, encryption = build_port(number, listener.protocol, listener.number), builder.get_encryption(key, listener)
-    builder.connect(caller, target, [port], encryption, listener.purpose, via=via)
-    if caller == REMOTE and listener.name == "gateway" and builder.has_wan_federation:
-        builder.connect(caller, target, [port], encryption, "WAN federation", via=via)
+    if caller == REMOTE and listener.name == "gateway":
+        _connect_gateway_entry(builder, listener, port, via)
+    elif listener.sources == "members" and via not in NODE_ROUTES:
+        # after joining, agents dial the address that each server advertises
+        use = "only to join, unless" if listener.encryption == "gossip" else "only if"
+        purpose = f"{listener.purpose} ({use} the servers advertise this address)"
+        builder.connect(caller, target, [port], encryption, purpose, via=via)
+    else:
+        builder.connect(caller, target, [port], encryption, listener.purpose, via=via)
     # every member of a gossip pool also opens connections to every other member
     if listener.name.startswith("serflan"):
         has_one_pool = any(
@@ -148,23 +156,63 @@ def _connect_ingress(builder: TopologyBuilder, spec: Mapping[str, Any], services
                 caller = _add_caller(builder, target)
                 builder.add_details(caller, **{f"host {host}": str(host or "")})
                 ports = [build_port(443 if has_tls else 80, "TCP", listener.number)]
-                purpose = f"{listener.purpose}, if the Ingress controller uses the standard port"
+                purpose = f"{listener.purpose}, as far as the Ingress controller, if it uses the standard port"
                 builder.connect(caller, target, ports, "TLS" if has_tls else "none", purpose, via="Ingress")
+                _connect_ingress_backend(builder, target, key, listener, port.get("port"))
+
+
+def _connect_ingress_backend(
+    builder: TopologyBuilder, target: str, key: str, listener: Listener, number: object
+) -> None:
+    """Connect the Ingress controller to the Service port `number` of `target`, which forwards to a listener of `key`."""
+    controller = builder.add_table_component("ingress-controller", "Ingress controller")
+    encryption = builder.get_encryption(key, listener)
+    condition = ", if the controller is set to use HTTPS for this backend" if encryption == "TLS" else ""
+    purpose = f"{listener.purpose}{condition}; many controllers dial the pods directly"
+    builder.connect(controller, target, [build_port(number, "TCP", listener.number)], encryption, purpose)
+
+
+def _read_wan_address(builder: TopologyBuilder) -> tuple[str, str, str]:
+    """Return the source, static host and port of the address that the mesh gateway announces."""
+    annotations = builder.workloads["mesh-gateway"].annotations
+    source, static, number = (
+        str(annotations.get(f"consul.hashicorp.com/gateway-wan-{name}") or "")
+        for name in ("address-source", "address-static", "port")
+    )
+    return source, static, number
+
+
+def _is_announced(builder: TopologyBuilder, port: Port, via: str) -> bool:
+    """Return whether an entry point of the mesh gateway can be the address that it announces."""
+    source, _, number = _read_wan_address(builder)
+    node_routes = (*NODE_ROUTES, "NodePort")
+    routes = {"Service": ("LoadBalancer", "NodePort"), "NodeIP": node_routes, "NodeName": node_routes}
+    return port.number == parse_port(number) and (source not in routes or via in routes[source])
+
+
+def _connect_gateway_entry(builder: TopologyBuilder, listener: Listener, port: Port, via: str) -> None:
+    """Add each kind of traffic that other clusters send to an entry point of the mesh gateway."""
+    if via != "WAN address" and not _is_announced(builder, port, via):
+        purpose = "Only traffic that you route here, because the gateway announces another address"
+        builder.connect(REMOTE, "mesh-gateway", [port], listener.encryption, purpose, via=via)
+        return
+    uses = [(listener.purpose, listener.encryption)]
+    if builder.has_wan_federation:
+        uses.append(("WAN federation", "mTLS"))
+    if builder.has_peering:
+        uses.append((GATEWAY_PEERING, "TLS"))
+    for purpose, encryption in uses:
+        builder.connect(REMOTE, "mesh-gateway", [port], encryption, purpose, via=via)
 
 
 def _connect_wan_address(builder: TopologyBuilder) -> None:
     """Add the address that the mesh gateway announces to other datacenters, unless it is already an entry point."""
-    gateway = builder.workloads["mesh-gateway"]
-    source, static, number = (
-        str(gateway.annotations.get(f"consul.hashicorp.com/gateway-wan-{name}") or "")
-        for name in ("address-source", "address-static", "port")
-    )
+    source, static, number = _read_wan_address(builder)
     if source != "Service":
-        builder.add_details(
-            "mesh-gateway", wan=f"announces {parse_address(static).host if static else source}:{number}"
-        )
+        host = parse_address(static).host if source == "Static" else source
+        builder.add_details("mesh-gateway", wan=f"announces {host}:{number}")
     entries = [connection for connection in builder.list_connections() if connection[:2] == (REMOTE, "mesh-gateway")]
-    if not any(port.number == parse_port(number) for connection in entries for port in connection.ports):
-        for listener in gateway.select_listeners("gateway"):
-            ports = [build_port(parse_port(number), "TCP", listener.number)]
-            builder.connect(REMOTE, "mesh-gateway", ports, listener.encryption, listener.purpose, via="WAN address")
+    if not any(_is_announced(builder, port, connection.via) for connection in entries for port in connection.ports):
+        for listener in builder.workloads["mesh-gateway"].select_listeners("gateway"):
+            port = build_port(parse_port(number), "TCP", listener.number)
+            _connect_gateway_entry(builder, listener, port, "WAN address")

@@ -9,6 +9,8 @@ from chartgen.network.addresses import Address, parse_port
 Location = Literal["cluster", "node", "outside"]
 # the keys of the components that several modules refer to
 SERVERS, EXTERNAL_SERVERS, KUBERNETES_API, MESH, REMOTE = "server", "external-servers", "kubernetes", "mesh", "remote"
+# the purpose of the connections that the user's Mesh resource enables
+GATEWAY_PEERING = "Peering (with peerThroughMeshGateways)"
 # the roles of the components that run Envoy
 DATA_PLANE = (
     "api-gateway", "ingress-gateway", "mesh-gateway", MESH, "terminating-gateway", "consul-telemetry-collector",
@@ -32,6 +34,8 @@ class Component(NamedTuple):
     name: str = ""
     # whether an upgrade restarts its pods
     will_restart: bool = False
+    # whether the diagram shows it and its connections; the table always does
+    is_drawn: bool = True
 
     @property
     def full_title(self) -> str:

@@ -34,12 +34,14 @@ def connect_monitoring(builder: TopologyBuilder) -> None:
         _connect_exporters(builder, builder.workloads[_COLLECTOR])
     if _PROMETHEUS in builder.workloads:
         builder.add_details(_PROMETHEUS, targets="scrapes all annotated pods and Services")
-    # API gateways have metrics by default, which alone does not suggest that the cluster runs Prometheus
-    if _PROMETHEUS in builder.components and (number := find_api_gateway_metrics_port(builder)):
-        _connect_prometheus(builder, "api-gateway", number, "none")
+    if number := _find_api_gateway_metrics_port(builder):
+        # API gateways have metrics by default, which alone is no reason to draw Prometheus
+        builder.add_table_component(_PROMETHEUS, "Prometheus")
+        purpose = "Metrics, if you create a Gateway and Prometheus scrapes annotated pods"
+        builder.connect(_PROMETHEUS, "api-gateway", [Port(number)], "none", purpose, is_common=True)
 
 
-def find_api_gateway_metrics_port(builder: TopologyBuilder) -> int | None:
+def _find_api_gateway_metrics_port(builder: TopologyBuilder) -> int | None:
     """Return the port at which API gateways serve metrics, or None. The GatewayClassConfig overrides the injector."""
     if "api-gateway" not in builder.components:
         return None

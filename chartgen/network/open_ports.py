@@ -8,7 +8,6 @@ from chartgen.network.addresses import parse_port
 from chartgen.network.builder import TopologyBuilder
 from chartgen.network.exposure import get_service_key
 from chartgen.network.model import OpenPort, Port, build_port
-from chartgen.network.monitoring import find_api_gateway_metrics_port
 from chartgen.network.workloads import Listener, list_maps
 
 
@@ -35,11 +34,9 @@ def _describe_listener(builder: TopologyBuilder, key: str, listener: Listener) -
 
 
 def _iter_container_ports(builder: TopologyBuilder) -> Iterator[OpenPort]:
-    """Yield each port that a workload or an API gateway listens on."""
+    """Yield each port that a workload listens on."""
     for key in builder.workloads:
         yield from (_describe_listener(builder, key, listener) for listener in builder.list_open_listeners(key))
-    if number := find_api_gateway_metrics_port(builder):
-        yield OpenPort("api-gateway", "", Port(number), "none", "Metrics", "Your metrics scraper")
 
 
 def _iter_service_ports(builder: TopologyBuilder, service: Mapping[str, Any]) -> Iterator[OpenPort]:

@@ -88,8 +88,13 @@ def test_diagram_shows_exactly_the_connections(case: Any) -> None:
         for source in scene.data_plane if arrow.source == DATA_PLANE_FRAME else [arrow.source]:
             drawn |= {(source, arrow.target, port) for port in arrow.ports or [""]}
             drawn |= {(arrow.target, source, port) for port in arrow.ports if arrow.is_two_way}
-    expected = set()
-    for connection in topology.connections:
+    expected, omitted = set(), topology.components.keys() - scene.boxes.keys()
+    # only the table has the hop behind an Ingress, and a Prometheus that would scrape nothing but API gateways
+    assert {connection[:2] for connection in topology.connections if omitted & set(connection[:2])} <= {
+        ("ingress-controller", "ui"),
+        ("prometheus", "api-gateway"),
+    }
+    for connection in (connection for connection in topology.connections if connection.source not in omitted):
         for port in [str(port.number or "auto") for port in connection.ports] or [""]:
             expected.add((*connection[:2], port))
             if (*connection[:2], port) not in drawn:

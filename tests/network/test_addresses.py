@@ -84,7 +84,7 @@ def test_only_servers_dial_the_port_of_the_primary_gateways() -> None:
 def test_public_address_of_the_api_server_is_across_the_boundary() -> None:
     topology = derive(SECONDARY)
     assert ("Consul servers", "6443/TCP") in {row[::2] for row in list_rows(topology, is_across=True)}
-    assert not [row for row in list_rows(topology, is_across=False) if "6443" in row[2]]
+    assert not [row for row in list_rows(topology, is_across=False) if "6443/TCP" in row[2]]
 
 
 def test_prometheus_of_another_namespace_is_not_the_bundled_one() -> None:

@@ -75,7 +75,7 @@ def list_cluster_requirements(requirements: Requirements) -> Iterator[str]:
             f"from {_describe_storage_class(volume)}."
         )
     for namespace, level in requirements.pod_security.items():
-        yield f"Pod Security: the pods in namespace {namespace} meet the `{level}` level."
+        yield f"Pod Security: namespace {namespace} must allow the `{level}` level."
     kinds = [kind for kind, _ in requirements.cluster_objects]
     if counts := [f"{kinds.count(kind)} × {kind}" for kind in sorted(set(kinds))]:
         yield f"Permission to create cluster-scoped objects, which must not exist yet: {join_words(counts)}."
