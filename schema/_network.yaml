@@ -15,7 +15,7 @@
 #     on_demand   whether an undeclared port is open only while metrics are enabled
 #     clients     who uses the port, if the objects configure no client for it
 #     blocked     what happens if a NetworkPolicy blocks the port; only for ports that Consul requires
-#   other_ports  by container port name: ports that the NetworkPolicies keep closed, with the same fields
+#   other_ports  by container port name, or number if it has no name: ports that no NetworkPolicy opens, with the same fields
 
 workloads:
   server:
@@ -97,6 +97,8 @@ workloads:
   prometheus:
     title: Prometheus
     uses_api: Discovers targets; scrapes the API server and, through it, the nodes
+    other_ports:
+      "9090": {purpose: Queries and web UI, encryption: none}
 
 # the port at which an injected sidecar accepts connections
 sidecar_port: 20000

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from itertools import takewhile
 from typing import Literal, NamedTuple
 
-from chartgen.network.model import DATA_PLANE, SERVERS, Component, Connection, Port, Topology
+from chartgen.network.model import DATA_PLANE, SERVERS, Component, Connection, Topology
 
 Status = Literal["", "added", "removed", "changed"]
 # the key of the frame around all proxies; an arrow from the frame stands for an arrow from each box in it
@@ -91,7 +91,7 @@ def _select_drawn_parts(topology: Topology) -> tuple[dict[str, Component], list[
     drawn = []
     for connection in connections:
         source, target = components[connection.source], components[connection.target]
-        ports = ", ".join(_list_dialed_ports(connection.ports))
+        ports = ", ".join(_list_dialed_ports(connection))
         if source == target:
             owner, text = source, f"{'gossip' if connection.is_gossip else 'pod to pod'}: {ports}"
         elif not connection.is_common or SERVERS in connection[:2]:
@@ -121,14 +121,21 @@ def _merge_tls_variants(connections: Sequence[Connection]) -> list[Connection]:
     return [*merged.values()]
 
 
-def _list_dialed_ports(ports: Sequence[Port]) -> tuple[str, ...]:
-    return tuple(dict.fromkeys(str(port.number or "auto") for port in ports))
+def _list_dialed_ports(connection: Connection) -> tuple[str, ...]:
+    """Return each port number once. Gossip normally uses TCP and UDP, so a gossip port with only one names it."""
+    protocols: dict[str, set[str]] = defaultdict(set)
+    for port in connection.ports:
+        protocols[str(port.number or "auto")].add(port.protocol)
+    return tuple(
+        f"{number}/{min(names)}" if connection.is_gossip and len(names) == 1 else number
+        for number, names in protocols.items()
+    )
 
 
 def _build_arrow(connection: Connection) -> Arrow:
     caption = connection.via or ("gossip" if connection.is_gossip else "")
     style = _LINE_STYLES.get(connection.encryption, "encrypted")
-    return Arrow(connection.source, connection.target, _list_dialed_ports(connection.ports), style, caption)
+    return Arrow(connection.source, connection.target, _list_dialed_ports(connection), style, caption)
 
 
 def _bundle_data_plane(topology: Topology, connections: Sequence[Connection]) -> Iterator[Connection]:

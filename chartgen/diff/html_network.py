@@ -5,11 +5,12 @@ from typing import TypeAlias
 
 from chartgen.network.builder import API_PORT
 from chartgen.network.exposure import NODE_ROUTES
-from chartgen.network.model import KUBERNETES_API, Connection, OpenPort, Port, Topology, format_ports
+from chartgen.network.model import KUBERNETES_API, SERVERS, Connection, OpenPort, Port, Topology, format_ports
 
 _OUTSIDE_THE_CHART = "set outside the chart"
 # a port that the mesh gateway announces, but that the chart does not open
 _ANNOUNCED = "WAN address"
+_AGENTS = {SERVERS, "client"}
 _ExposedPorts: TypeAlias = dict[tuple[str, str], list[Port]]
 
 
@@ -23,7 +24,7 @@ def group_connection_rows(new: Topology, old: Topology | None) -> dict[bool, lis
             target.full_title + _describe_route(topology, connection),
             _describe_ports(connection),
             _format_encryption(connection.encryption),
-            connection.purpose,
+            connection.purpose + ("" if source.is_drawn and target.is_drawn else " (not in the diagram)"),
         )
         # the cluster's own API server can be dialed at a public address
         is_public = connection.target == KUBERNETES_API and connection.address and not connection.address.is_in_cluster
@@ -50,14 +51,15 @@ def _describe_route(topology: Topology, connection: Connection) -> str:
     if connection.via:
         return f" (via {connection.via})"
     source, target = topology.components[connection.source], topology.components[connection.target]
-    if source.location != "outside" or not target.is_installed:
+    is_incoming = source.location == "outside" and target.is_installed
+    if not is_incoming and not {source.key, target.key} <= _AGENTS:
         return ""
     # agents and peers dial the address that an agent advertises, which is never that of a Service
     exposed = _group_exposed_ports(topology)
     for way in NODE_ROUTES:
         if set(connection.ports) <= set(exposed.get((target.key, way), ())):
             return f" (via {way})"
-    return " (via pod addresses, which must be routable)"
+    return " (via pod addresses, which must be routable)" if is_incoming else ""
 
 
 def list_open_port_rows(topology: Topology) -> list[tuple[str, ...]]:

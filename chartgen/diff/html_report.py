@@ -30,6 +30,7 @@ from chartgen.values.user_text import replace_nonprintable
 
 # the cells of a row in a table
 Row = tuple[str, ...]
+_NOT_MOUNTED = "not mounted, but may be read through the Kubernetes API"
 _VALID = Verdict("safe", "The values are valid.")
 
 
@@ -171,7 +172,7 @@ def _iter_secret_rows(requirements: Requirements, mentions: Sequence[html_secret
         if secret.kind == "Secret" or secret.owner != "chart":
             name = secret.name if secret.kind == "Secret" else f"{secret.kind} {secret.name}"
             keys = "\n".join(key.name for key in secret.keys if secret.is_prerequisite)
-            users = html_secrets.describe_users(mentions, name, secret.used_by) or "no pod mounts it"
+            users = html_secrets.describe_users(mentions, name, secret.used_by) or _NOT_MOUNTED
             yield name, requirements_text.OWNERS[secret.owner], keys, users
 
 

@@ -101,17 +101,19 @@ class TopologyBuilder:
         added = {subject: text for subject, text in details.items() if text}
         self.components[key] = component._replace(details={**component.details, **added})
 
-    def add_component_at(self, key: str, title: str, address: Address) -> str:
+    def add_component_at(self, key: str, title: str, address: Address, *, use: str = "") -> str:
         """Add the component at an address, or add the address to the component's details. Return its key.
 
-        Addresses on different sides of the cluster boundary get different components.
+        Addresses on different sides of the cluster boundary get different components. `use` labels the host of a
+        component that has different addresses for different purposes.
         """
         location: Location = "cluster" if address.is_in_cluster else "outside"
         role = key
         if key in self.components and self.components[key].location != location:
             key = f"{key}/{location}"
         self.components.setdefault(key, Component(key, role, title, location))
-        self.add_details(key, **{f"host {address.host}": address.host})
+        text = f"{use}: {address.host}" if use else address.host
+        self.add_details(key, **{f"host {text}": text})
         return key
 
     def find_service(self, address: Address) -> Mapping[str, Any] | None:

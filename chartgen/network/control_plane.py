@@ -77,7 +77,9 @@ def _connect_auth_methods(builder: TopologyBuilder) -> None:
     has_setup_job = any("server-acl-init" in job.script for job in builder.jobs)
     purpose = "Verifies ACL logins" + ("" if has_setup_job else ", if a Kubernetes auth method exists")
     for caller in callers:
-        builder.add_component(KUBERNETES_API, "Kubernetes API server", address=address.host if url else "")
+        builder.add_component(
+            KUBERNETES_API, "Kubernetes API server", address=f"for ACL logins: {address.host}" if url else ""
+        )
         builder.connect_to_address(caller, KUBERNETES_API, address, purpose, encryption="TLS")
 
 
@@ -96,16 +98,19 @@ def connect_to_vault(builder: TopologyBuilder) -> None:
     """Add the connections of Vault Agent sidecars, and of servers that use Vault as the mesh CA."""
     for url in _iter_ca_addresses(builder):
         address = parse_address(url)
-        builder.connect_to_address(SERVERS, builder.add_component_at("vault", "Vault", address), address, "Mesh CA")
+        vault = builder.add_component_at("vault", "Vault", address, use="mesh CA")
+        builder.connect_to_address(SERVERS, vault, address, "Mesh CA")
     for key, workload in _list_pods(builder):
         if workload.annotations.get("vault.hashicorp.com/agent-inject") != "true":
             continue
         if url := str(workload.annotations.get("vault.hashicorp.com/service") or ""):
             address = parse_address(url)
-            vault = builder.add_component_at("vault", "Vault", address)
+            vault = builder.add_component_at("vault", "Vault", address, use="secrets")
             builder.connect_to_address(key, vault, address, "Secrets", is_common=True)
         else:
-            vault = builder.add_component("vault", "Vault", "outside", agent="address set by the Vault Agent injector")
+            vault = builder.add_component(
+                "vault", "Vault", "outside", agent="secrets: address set by the Vault Agent injector"
+            )
             purpose = "Secrets, from the injector's Vault address, which may be inside or outside the cluster"
             builder.connect(key, vault, [], "unknown", purpose, is_common=True)
         builder.add_component(KUBERNETES_API, "Kubernetes API server")

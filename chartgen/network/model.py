@@ -34,7 +34,7 @@ class Component(NamedTuple):
     name: str = ""
     # whether an upgrade restarts its pods
     will_restart: bool = False
-    # whether the diagram shows it and its connections; the table always does
+    # whether the diagram shows it and its connections; the table always does, and marks them if the diagram does not
     is_drawn: bool = True
 
     @property
@@ -75,7 +75,9 @@ class Connection(NamedTuple):
 
     @property
     def purpose(self) -> str:
-        return ", ".join(dict.fromkeys(purpose for _, purpose in self.uses))
+        """The purposes in the order of `ports`, followed by those whose port is not known."""
+        order = (*self.ports, None)
+        return ", ".join(dict.fromkeys(purpose for port in order for used, purpose in self.uses if used == port))
 
     @property
     def is_gossip(self) -> bool:

@@ -106,7 +106,10 @@ class Workload:
         """The remaining container ports, such as health probes and the ports of extra containers."""
         known = {(listener.number, listener.protocol) for listener in self.listeners}
         rows, default = self.description.get("other_ports", {}), {"purpose": "Container port", "encryption": "unknown"}
-        listeners = [_build_listener(port, rows.get(port.get("name"), default)) for port in self.iter_container_ports()]
+        listeners = [
+            _build_listener(port, rows.get(port.get("name") or str(port.get("containerPort")), default))
+            for port in self.iter_container_ports()
+        ]
         declared = {(listener.number, listener.protocol) for listener in listeners}
         listeners += dict.fromkeys(probe for probe in self._iter_probes() if (probe.number, "TCP") not in declared)
         return [listener for listener in listeners if (listener.number, listener.protocol) not in known]

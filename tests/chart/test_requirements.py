@@ -152,3 +152,38 @@ def test_custom_resources_are_not_workloads(kind):
     assert [each.name for each in chart.overview.requirements.workloads] == [
         each.name for each in chartgen.compile({}).overview.requirements.workloads
     ]
+
+
+TOKEN = {"secretName": "token", "secretKey": "token"}
+PARTITIONS = {
+    "global": {
+        "image": "hashicorp/consul-enterprise:2.0.3-ent",
+        "enableConsulNamespaces": True,
+        "adminPartitions": {"enabled": True},
+    }
+}
+VAULT = ROOT / "examples" / "vault.yaml"
+SECONDARY = ROOT / "examples" / "federation-secondary.yaml"
+OPERATOR = "connect-inject-operator-read"
+
+
+@pytest.mark.parametrize(
+    ("layers", "acls", "expected"),
+    [
+        ([], {"createReplicationToken": True}, {"bootstrap", "acl-replication", OPERATOR}),
+        ([], {"createReplicationToken": True, "replicationToken": TOKEN}, {"bootstrap", OPERATOR}),
+        ([VAULT], {"createReplicationToken": True, "replicationToken": TOKEN}, {OPERATOR}),
+        ([VAULT, PARTITIONS], {}, {"partitions", OPERATOR}),
+        ([VAULT, PARTITIONS], {"partitionToken": TOKEN}, {OPERATOR}),
+        # the Job is given the partition token only if it is in Vault
+        ([PARTITIONS], {"partitionToken": TOKEN}, {"bootstrap", "partitions", OPERATOR}),
+        ([PARTITIONS], {"replicationToken": TOKEN}, set()),
+        ([SECONDARY], {}, set()),
+    ],
+)
+def test_acl_job_creates_secrets_only_for_the_tokens_that_it_generates(layers, acls, expected):
+    chart = chartgen.compile(
+        [*layers, {"global": {"name": "c", "acls": {"manageSystemACLs": True, **acls}}}], strict=False
+    )
+    created = {secret.name for secret in chart.requirements().secrets if secret.owner == "job"}
+    assert {name for name in created if name.endswith("-acl-token")} == {f"c-{name}-acl-token" for name in expected}

@@ -86,8 +86,9 @@ def test_diagram_shows_exactly_the_connections(case: Any) -> None:
     scene, drawn = build_scene(topology), set()
     for arrow in scene.arrows:
         for source in scene.data_plane if arrow.source == DATA_PLANE_FRAME else [arrow.source]:
-            drawn |= {(source, arrow.target, port) for port in arrow.ports or [""]}
-            drawn |= {(arrow.target, source, port) for port in arrow.ports if arrow.is_two_way}
+            numbers = [port.partition("/")[0] for port in arrow.ports]
+            drawn |= {(source, arrow.target, port) for port in numbers or [""]}
+            drawn |= {(arrow.target, source, port) for port in numbers if arrow.is_two_way}
     expected, omitted = set(), topology.components.keys() - scene.boxes.keys()
     # only the table has the hop behind an Ingress, and a Prometheus that would scrape nothing but API gateways
     assert {connection[:2] for connection in topology.connections if omitted & set(connection[:2])} <= {

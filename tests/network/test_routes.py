@@ -5,9 +5,10 @@ from typing import Any
 import pytest
 
 from chartgen.diagram.scene import build_scene
-from chartgen.diff.html_network import group_connection_rows
+from chartgen.diff.html_network import group_connection_rows, list_open_port_rows
 from chartgen.network.topology import derive_topology
 from tests.support.networks import list_objects
+from tests.support.paths import ROOT
 
 GATEWAY = {"global": {"tls": {"enabled": True}}, "meshGateway": {"enabled": True}}
 PEERING = {"global": {"peering": {"enabled": True}}}
@@ -90,3 +91,32 @@ def test_only_the_api_service_has_an_endpoint_port() -> None:
 def test_login_verification_is_conditional_without_the_acl_job() -> None:
     rows = list_rows({"server": {"extraConfig": '{"acl": {"enabled": true}}'}})
     assert "Verifies ACL logins, if a Kubernetes auth method exists" in [row[4] for row in rows]
+
+
+def test_demo_prometheus_is_not_encrypted() -> None:
+    topology = derive_topology(list_objects({"prometheus": {"enabled": True}, "ui": {"enabled": False}}))
+    assert [row[1:3] for row in list_open_port_rows(topology) if "Prometheus" in row[0]] == [("80/TCP → 9090", "none")]
+
+
+@pytest.mark.parametrize("is_exposed", [False, True])
+def test_agents_reach_each_other_at_the_advertised_address(is_exposed: bool) -> None:
+    server = {"replicas": 3, "exposeGossipAndRPCPorts": is_exposed, "ports": {"serflan": {"port": 9301}}}
+    rows = list_rows({"server": server, "client": {"enabled": True}})
+    target = "Consul servers" + " (via host port)" * is_exposed
+    assert ("Consul servers", target, "8302/TCP+UDP, 9301/TCP+UDP", "none", "WAN gossip, LAN gossip") in rows
+    assert {("Client agents", target), ("Consul servers", "Client agents")} <= {row[:2] for row in rows}
+
+
+def test_gossip_label_names_a_single_protocol() -> None:
+    server = {"exposeGossipAndRPCPorts": True, "exposeService": {"enabled": True, "type": "LoadBalancer"}}
+    scene = build_scene(derive_topology(list_objects({"server": server})))
+    labels = {(arrow.caption, port) for arrow in scene.arrows for port in arrow.ports if "8301" in port}
+    assert labels == {("LoadBalancer", "8301/TCP"), ("host port", "8301")}
+
+
+def test_shared_boxes_say_what_each_host_is_for() -> None:
+    ca = {"address": "https://vault.example.com", "rootPKIPath": "root", "intermediatePKIPath": "dc1"}
+    vault = list_objects(ROOT / "examples" / "vault.yaml", {"global": {"secretsBackend": {"vault": {"connectCA": ca}}}})
+    assert "mesh CA: vault.example.com" in derive_topology(vault).components["vault"].details.values()
+    secondary = derive_topology(list_objects(ROOT / "examples" / "federation-secondary.yaml"))
+    assert secondary.components["kubernetes"].details["address"].startswith("for ACL logins: ")
