@@ -155,7 +155,7 @@ def test_all_keys_except_deprecated_keys_are_completed(editor: Editor) -> None:
         ("server:\n  sto¦rage: 20Gi\n", ["Type: quantity, default: `\"10Gi\"`"]),
         ("server:\n  resources:\n    limits:\n      mem¦ory: 1Gi\n", ["#### server.resources.limits.memory"]),
         ("server:\n  toler¦ations: []\n",
-         ["#### server.tolerations", "Type: list or text", "evaluated as a Helm template", "- key: dedicated"]),
+         ["#### server.tolerations", "Type: list or string", "evaluated as a Helm template", "- key: dedicated"]),
         ("connectInject:\n  namespaceSele¦ctor: {}\n", ["Default:\n```yaml\nmatchExpressions:"]),
         ("ingressGateways:\n  gateways:\n    - na¦me: a\n", ["#### ingressGateways.gateways\\[\\].name"]),
         ("global:\n  enablePod¦SecurityPolicies: true\n", ["**Deprecated:** "]),
