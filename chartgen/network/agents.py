@@ -12,12 +12,11 @@ from chartgen.network.model import SERVERS
 
 def connect_agents(builder: TopologyBuilder) -> None:
     """Add the gossip, RPC and DNS connections of the servers and client agents."""
+    _connect_lan_pool(builder)
     for key, agent in builder.agents.items():
         if builder.workloads[key].spec.get("replicas") != 1:
             builder.connect_to_listeners(key, key, "server", "Raft and RPC")
             builder.connect_to_listeners(key, key, "serf*")
-        for text in _list_join_addresses(builder, key, ""):
-            _connect_lan_join(builder, key, text)
         for text in _list_join_addresses(builder, key, "-wan"):
             address = _parse_join_address(builder, key, text, "serfwan-tcp")
             builder.connect_to_discovery(key, address)
@@ -46,21 +45,42 @@ def _parse_join_address(builder: TopologyBuilder, key: str, text: str, listener_
     return address._replace(port=None) if address.provider == "k8s" else address
 
 
-def _connect_lan_join(builder: TopologyBuilder, key: str, text: str) -> None:
-    """Connect an agent to the servers at one of its LAN join addresses."""
-    address = _parse_join_address(builder, key, text, "serflan-tcp")
-    builder.connect_to_discovery(key, address)
-    target = SERVERS if _discovers_own_servers(builder, address, text) else builder.resolve_servers(address)
-    if target != SERVERS:
-        _connect_foreign_servers(builder, key, target, address, "LAN gossip")
-    elif address.port and builder.workloads[SERVERS].find_listener(address.port, "UDP") is None:
+def _connect_lan_pool(builder: TopologyBuilder) -> None:
+    """Connect the agents to the servers in their LAN gossip pool, which includes those that other members join."""
+    foreign_joins: list[tuple[str, str, Address]] = []
+    # the agents that are in one pool with the release's servers
+    members = {SERVERS} & builder.agents.keys()
+    for key in builder.agents:
+        for text in _list_join_addresses(builder, key, ""):
+            address = _parse_join_address(builder, key, text, "serflan-tcp")
+            builder.connect_to_discovery(key, address)
+            target = SERVERS if _discovers_own_servers(builder, address, text) else builder.resolve_servers(address)
+            if target != SERVERS:
+                foreign_joins.append((key, target, address))
+            elif _connect_own_servers(builder, key, address):
+                members.add(key)
+    for joining_key, target, address in foreign_joins:
+        for key in sorted(members) if joining_key in members else [joining_key]:
+            _connect_foreign_servers(builder, key, target, address, "LAN gossip")
+            if key == SERVERS:
+                # the servers of one datacenter also join each other's WAN pool
+                purpose = "WAN gossip, at the port that the servers announce (8302 by default)"
+                builder.connect(key, target, [], builder.get_gossip_encryption(key), purpose)
+                builder.connect_to_listeners(target, key, "serfwan-*")
+
+
+def _connect_own_servers(builder: TopologyBuilder, key: str, address: Address) -> bool:
+    """Connect an agent to the release's servers at a join address. Return whether the join succeeds."""
+    if address.port and builder.workloads[SERVERS].find_listener(address.port, "UDP") is None:
         target = builder.add_component_at("closed-join", "Closed join port", address._replace(is_in_cluster=True))
         purpose = "Join attempts, which fail because the servers use another port"
         builder.connect_to_address(key, target, address, purpose, encryption=builder.get_gossip_encryption(key))
-    elif key != SERVERS:
+        return False
+    if key != SERVERS:
         builder.connect_to_listeners(key, SERVERS, "server")
         builder.connect_to_listeners(key, SERVERS, "serflan-*")
         builder.connect_to_listeners(SERVERS, key, "serflan-*")
+    return True
 
 
 def _discovers_own_servers(builder: TopologyBuilder, address: Address, text: str) -> bool:

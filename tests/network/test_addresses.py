@@ -111,6 +111,14 @@ def test_verdict_names_plaintext_exposure(has_tls: bool) -> None:
     assert ("is not encrypted" in change) != has_tls
 
 
+@pytest.mark.parametrize(("client_joins", "is_in_pool"), [(None, True), (["10.0.0.2"], False)])
+def test_clients_reach_the_servers_that_their_pool_joins(client_joins: list[str] | None, is_in_pool: bool) -> None:
+    server = {"extraConfig": '{"retry_join": ["10.0.0.1"]}'}
+    rows = list_rows(derive({"server": server, "client": {"enabled": True, "join": client_joins}}), is_across=True)
+    assert any(row[:2] == ("Client agents", "External servers at 10.0.0.1") for row in rows) == is_in_pool
+    assert any(row[0].startswith("External servers") and "8302" in row[2] for row in rows)
+
+
 def test_join_address_without_a_port_has_the_gossip_port_of_the_agent() -> None:
     server = {"ports": {"serflan": {"port": 9301}}, "extraConfig": '{"retry_join": ["10.0.0.1"]}'}
     rows = list_rows(derive({"server": server}), is_across=True)
