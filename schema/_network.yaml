@@ -76,7 +76,7 @@ workloads:
       dns-*: *dns
   sync-catalog:
     title: Catalog sync
-    uses_api: Watches and writes Services
+    uses_api: Syncs Services
     ports:
       prometheus: {purpose: Metrics, encryption: none, from: pods, clients: *scraper}
   consul-telemetry-collector:

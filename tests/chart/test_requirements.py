@@ -187,3 +187,11 @@ def test_acl_job_creates_secrets_only_for_the_tokens_that_it_generates(layers, a
     )
     created = {secret.name for secret in chart.requirements().secrets if secret.owner == "job"}
     assert {name for name in created if name.endswith("-acl-token")} == {f"c-{name}-acl-token" for name in expected}
+
+
+@pytest.mark.parametrize(("config", "can_be_new"), [("{}", True), ('{"retry_join_wan": ["10.0.0.1"]}', False)])
+def test_gossip_key_is_not_generated_for_servers_that_join_others(config: str, can_be_new: bool) -> None:
+    gossip = {"gossipEncryption": {"secretName": "gossip", "secretKey": "key"}}
+    chart = chartgen.compile({"global": gossip, "server": {"extraConfig": config}})
+    (secret,) = chart.requirements().prerequisite_secrets
+    assert secret.can_be_new == can_be_new

@@ -1,5 +1,6 @@
 """The Secrets and ConfigMaps that a chart's pods use, and who creates each of them."""
 
+import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, Literal, NamedTuple, TypeAlias
 
@@ -29,6 +30,8 @@ _VAULT_CA = ("global", "secretsBackend", "vault", "ca")
 _DEFAULT_KEYS: Mapping[KeyPath, tuple[str, ...]] = {
     CA_CERTIFICATE: ("tls.crt",), CA_KEY: ("tls.key",), SERVER_CERTIFICATE: ("tls.crt", "tls.key"),
 }  # fmt: skip
+# the agent options with which servers join the servers outside the release, over the LAN or the WAN
+_JOIN_OPTION = re.compile("retry_join|start_join")
 # what all datacenters of a federation share
 _FEDERATED_SECTIONS = (GOSSIP_KEY, CA_CERTIFICATE, CA_KEY, REPLICATION_TOKEN)
 # Secrets that a container reads through the Kubernetes API, by the flag that names them
@@ -151,8 +154,9 @@ def _trace_to_values(secret: SecretRequirement, values: Mapping[str, Any], facts
             if name in mounted or section in (SERVER_CERTIFICATE, LICENSE, _VAULT_CA, *_SECTIONS_BY_FLAG.values()):
                 keys.setdefault(name, section)
     is_copied = facts.federation_secondary and any(section in _FEDERATED_SECTIONS for section in keys.values())
+    joins_others = bool(_JOIN_OPTION.search(str(tree.get_value(values, ("server", "extraConfig")))))
     return secret._replace(
-        can_be_new=facts.server and not facts.federation_secondary,
+        can_be_new=facts.server and not facts.federation_secondary and not joins_others,
         owner="primary" if is_copied or FEDERATION_CONFIG in mounted else "user",
         keys=tuple(RequiredKey(name, keys.get(name, ())) for name in sorted({*mounted, *keys})),
         path=next((path for path in paths if path[:-1] in keys.values()), paths[0] if paths else ()),
