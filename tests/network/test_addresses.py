@@ -9,7 +9,7 @@ from chartgen.diagram.scene import build_scene
 from chartgen.diff.html_network import describe_exposure_changes, group_connection_rows
 from chartgen.network.model import Topology
 from chartgen.network.topology import derive_topology
-from tests.diagram.test_layout import check_scene
+from tests.support.layouts import check_scene
 from tests.support.networks import list_objects
 from tests.support.paths import ROOT
 
