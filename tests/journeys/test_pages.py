@@ -70,7 +70,10 @@ SETUP = {
     "docs/guides/helm.md": CHART,
     # `chartgen runbook uninstall` takes the snapshot and sets BACKUP
     "docs/guides/helm.md, Delete the remaining objects": "echo data > backup.snap",
-    "docs/guides/html-report.md": f"{VALUES}cp values.yaml old.yaml",
+    # every real cluster has this EndpointSlice
+    "docs/guides/html-report.md": f"{VALUES}cp values.yaml old.yaml\n"
+    "echo '{apiVersion: discovery.k8s.io/v1, kind: EndpointSlice, metadata: {name: kubernetes}}' > slice.yaml\n"
+    "kubectl apply --namespace default --filename slice.yaml",
     "docs/guides/images.md": INSTALLED,
     "docs/guides/install-time-values.md": VALUES,
     "docs/guides/kustomize.md": VALUES,
