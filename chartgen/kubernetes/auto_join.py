@@ -47,7 +47,7 @@ def _unquote(word: str) -> str:
 def iter_join_strings(config: Any) -> Iterator[tuple[tuple[str, int], str]]:
     """Yield ((option, index), string) for each join string in an agent configuration."""
     for option in _OPTIONS if isinstance(config, Mapping) else ():
-        for position, text in enumerate(_list_strings(config.get(option))):
+        for position, text in enumerate(list_strings(config.get(option))):
             yield (option, position), text
 
 
@@ -65,7 +65,7 @@ def has_wan_pod_discovery(config: Any) -> bool:
     return False
 
 
-def _list_strings(value: Any) -> list[str]:
+def list_strings(value: Any) -> list[str]:
     """Return the strings in a list, treating a single string as a list of one."""
     items = value if isinstance(value, list) else [value]
     return [item for item in items if isinstance(item, str)]
@@ -83,7 +83,7 @@ def list_search_namespaces(join: Any, config: Any) -> list[str]:
     skipped, because they use other credentials.
     """
     namespaces: dict[str, None] = {}
-    for text in (*_list_strings(join), *(text for _, text in iter_join_strings(config))):
+    for text in (*list_strings(join), *(text for _, text in iter_join_strings(config))):
         with suppress(AutoJoinSyntaxError):
             pairs = parse_auto_join(text)
             namespace = get_search_namespace(pairs)

@@ -1,10 +1,9 @@
 """Find the connections that the configuration of servers and client agents specifies."""
 
 import re
-from collections.abc import Mapping
-from typing import Any
 
 from chartgen.kubernetes.accessors import get_map
+from chartgen.kubernetes.auto_join import list_strings
 from chartgen.network.addresses import Address, parse_address, parse_port
 from chartgen.network.builder import TopologyBuilder
 from chartgen.network.model import SERVERS
@@ -112,13 +111,7 @@ def _list_addresses(builder: TopologyBuilder, key: str, option: str, flag: str) 
 
 def list_option_strings(builder: TopologyBuilder, key: str, option: str) -> list[str]:
     """Return the strings of a list option. An agent concatenates the lists in all of its configuration files."""
-    return [text for options in builder.config_files.get(key, ()) for text in list_strings(options, option)]
-
-
-def list_strings(configuration: Mapping[str, Any], option: str) -> list[str]:
-    """Return the strings of an agent option, which may be one string or a list."""
-    value = configuration.get(option)
-    return [item for item in (value if isinstance(value, list) else [value]) if isinstance(item, str)]
+    return [text for options in builder.config_files.get(key, ()) for text in list_strings(options.get(option))]
 
 
 def _connect_foreign_servers(builder: TopologyBuilder, key: str, target: str, address: Address, pool: str) -> None:

@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 
 from chartgen.kubernetes.accessors import get_map
+from chartgen.kubernetes.auto_join import list_strings
 from chartgen.network.addresses import parse_address, parse_port
-from chartgen.network.agents import list_strings
 from chartgen.network.builder import API_PORT, TopologyBuilder
 from chartgen.network.model import EXTERNAL_SERVERS, KUBERNETES_API, REMOTE, SERVERS, Component, Port
 from chartgen.network.workloads import Workload, list_maps
@@ -124,4 +124,4 @@ def _iter_ca_addresses(builder: TopologyBuilder) -> Iterator[str]:
         # Consul accepts a block as a map, or as a list of maps
         for connect in (get_map(options, "connect"), *list_maps(options, "connect")):
             for config in (get_map(connect, "ca_config"), *list_maps(connect, "ca_config")):
-                yield from list_strings(config, "address")
+                yield from list_strings(config.get("address"))
