@@ -40,6 +40,7 @@ def list_manifest_files(path: str) -> list[str]:
     """Return the normalized names of the files that a path or glob may hold manifests in."""
     if files.is_pipe(path):
         return [normalize_name(path)]
+    # unlike Path.glob, this accepts an absolute pattern
     matches = [path] if Path(path).exists() else sorted(glob.glob(path, recursive=True))  # noqa: PTH207
     return [normalize_name(str(file)) for match in matches for file in _iter_files(Path(match))]
 

@@ -65,7 +65,7 @@ class MeshObject:
         self.group = str(data.get("apiVersion", "")).rpartition("/")[0]
         self.kind = str(data.get("kind", ""))
         self.name = str(metadata.get("name") or metadata.get("generateName") or "")
-        # None if the manifest leaves the namespace to whoever applies it
+        # None if the manifest omits the namespace, which is then chosen when it is applied
         self.namespace = str(metadata["namespace"]) if metadata.get("namespace") else None
         # the path of the pod template, which has `metadata` and `spec`: () for a Pod, None unless this is a workload
         self.pod_path = _POD_TEMPLATES.get((self.group, self.kind))

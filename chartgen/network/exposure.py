@@ -11,7 +11,7 @@ from chartgen.network.workloads import Listener, list_maps
 
 # the Services that are components of their own, by `component` label
 _SERVICE_TITLES = {"ui": "UI Service", "dns": "DNS Service"}
-# the key and title of whoever connects from outside, by the role of the exposed component
+# the key and title of the external client, by the role of the exposed component
 _CALLERS = {
     "ingress-gateway": ("callers", "External clients"),
     "ui": ("browsers", "UI users"),

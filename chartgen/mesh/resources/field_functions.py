@@ -48,7 +48,7 @@ def _check_split_weights(splits: Field) -> Iterator[Problem]:
         return
     if round(sum(weights), 6) == 100:
         message = f"the weights of spec.splits add up to {total:.6f} in 32-bit floating point, instead of 100"
-        yield Problem(message, splits.path, "use whole numbers, halves or quarters, which add up exactly")
+        yield Problem(message, splits.path, "use integers or multiples of 0.25, which add up exactly")
     else:
         message = f"the weights of spec.splits add up to {sum(weights):g} instead of 100"
         yield Problem(message, splits.path, "each weight is a percentage; make them add up to 100")
