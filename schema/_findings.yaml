@@ -677,7 +677,8 @@ quota-exceeded:
   about: cluster
   text: >-
     The release needs more than a ResourceQuota has left, so pods, PVCs or other objects are rejected. The calculation
-    includes hooks and the extra pod of a rolling update.
+    includes hooks and the extra pod of a rolling update. If that pod could take the share of another pod that restarts
+    at the same time, the finding is a warning.
 quota-requires-resources:
   weight: harmful
   about: cluster

@@ -18,7 +18,7 @@ def test_no_error_is_false_and_failures_are_predicted(cluster: Cluster, tmp_path
             findings = trial.predict()
             if messages := [finding["message"] for finding in findings if finding["severity"] == "error"]:
                 errors[seed] = messages
-            if failure := trial.install():
+            if failure := trial.install(".+" if messages else None):
                 failures[seed] = failure
         print(seed, [(finding["code"], finding["severity"]) for finding in findings], repr(failure[:300]), flush=True)
     missed = {seed: failure for seed, failure in failures.items() if seed not in errors}

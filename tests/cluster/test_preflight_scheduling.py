@@ -18,7 +18,8 @@ ZONE = "topology.kubernetes.io/zone"
 THREE = {"server": {"replicas": 3}}
 CLIENTS = {"client": {"enabled": True}}
 SYNC = {"syncCatalog": {"enabled": True}}
-RESTART = {"pods": {"defaults": {"annotations": {"restart": "now"}}}}
+# the servers stay: a restarting server frees room for a moment, and the extra pod may take it
+RESTART = {"pods": {"syncCatalog": {"annotations": {"restart": "now"}}}}
 SPREAD = {"maxSkew": 1, "topologyKey": ZONE, "whenUnsatisfiable": "DoNotSchedule"}
 SPREAD_SERVERS = {"topologySpreadConstraints": [{**SPREAD, "labelSelector": {"matchLabels": {"component": "server"}}}]}
 
@@ -146,7 +147,7 @@ def confirm_prediction(trial: Trial, case: Case) -> Callable[[], object]:
     (finding,) = trial.predict()
     assert (finding["code"], finding["severity"]) == (case.code, "error")
     assert re.search(case.hint, finding["hint"])
-    assert re.search(case.failure, trial.install())
+    assert re.search(case.failure, trial.install(case.failure))
     return lambda: case.fix(trial) if case.fix else trial.follow(finding["hint"])
 
 

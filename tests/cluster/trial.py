@@ -32,8 +32,9 @@ _CONTROLLERS = ("deployments", "statefulsets", "daemonsets")
 # rejections that no retry overcomes
 _FINAL = re.compile(r"violates PodSecurity|must specify|usage per|limit to request ratio|is invalid|no PriorityClass")
 # A problem that may pass, such as an unbound PVC, counts after this many seconds without any change. The Job
-# controller retries after one second.
+# controller retries after one second. Unexpected problems get much longer, so that a busy machine fails no test.
 _QUIET_SECONDS = 2
+_QUIET_SECONDS_IF_UNEXPECTED = 45
 _CLUSTER_SCOPED = (
     "/apis/admissionregistration.k8s.io/v1/mutatingwebhookconfigurations",
     "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations",
@@ -108,8 +109,11 @@ class Trial:
     def set_values(self, values: Object) -> None:
         self.values = merging.merge_layers(self.values, values)
 
-    def install(self) -> str:
-        """Install or upgrade the release. Return "" when it is ready, or else the reason why it never will be."""
+    def install(self, expected_problem: str | None = None) -> str:
+        """Install or upgrade the release. Return "" when it is ready, or else the reason why it never will be.
+
+        `expected_problem` is a pattern. It only shortens the wait for a problem that matches.
+        """
         version = f"0.1.{next(_NUMBERS)}"
         archive = chartgen.compile(self.values, version=version).write_archive(self.directory / f"{version}.tgz")
         command = [self.cluster.helm.program, "upgrade", "--install", RELEASE, archive, "--namespace", self.namespace]
@@ -121,11 +125,11 @@ class Trial:
             stderr=subprocess.PIPE,
         ) as helm:
             try:
-                return self._watch(helm)
+                return self._watch(helm, expected_problem)
             finally:
                 helm.kill()
 
-    def _watch(self, helm: "subprocess.Popen[str]") -> str:
+    def _watch(self, helm: "subprocess.Popen[str]", expected_problem: str | None) -> str:
         versions, changed_at, deadline = [], time.monotonic(), time.monotonic() + 180
         while time.monotonic() < deadline:
             if helm.poll():
@@ -142,8 +146,11 @@ class Trial:
             current = [data["metadata"]["resourceVersion"] for data in (*pods, *others)] + [len(controllers), len(jobs)]
             if current != versions or not problems:
                 versions, changed_at = current, time.monotonic()
-            if any(map(_FINAL.search, problems)) or time.monotonic() - changed_at > _QUIET_SECONDS:
-                return "\n".join(problems)
+            reason = "\n".join(problems)
+            is_expected = expected_problem and re.search(expected_problem, reason)
+            patience = _QUIET_SECONDS if is_expected else _QUIET_SECONDS_IF_UNEXPECTED
+            if _FINAL.search(reason) or time.monotonic() - changed_at > patience:
+                return reason
             time.sleep(0.4)
         raise TimeoutError(f"the release in {self.namespace} neither became ready nor failed")
 

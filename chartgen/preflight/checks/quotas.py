@@ -31,6 +31,8 @@ class _QuotaDemand(NamedTuple):
 
     # what is needed at some moment, in whatever order the pods start
     least: Amounts
+    # what is needed unless a pod takes the share that another workload frees while it restarts
+    likely: Amounts
     # what is enough in any order
     most: Amounts
     # the quota names that something is created for
@@ -112,17 +114,26 @@ def _measure_pods(
     peaks = [final, *(final + total if rollout.runs_last else total for rollout, total in jobs.items())]
     peaks += [freed + total for rollout, total in jobs.items() if rollout.runs_first]
     surges = [rollout for rollout in lasting if rollout.needs_surge]
-    for rollout in surges:
-        others = sum((amounts for other, amounts in during.items() if other is not rollout), Counter[str]())
-        peaks.append(others + lasting[rollout] + _measure_live_pods(rollout.live_pods[:1], quota))
-    least = _find_maximum(peaks)
-    least.subtract(freed)
+    # these workloads never stop a pod before its replacement runs, so no other pod can take its share
+    steady = [rollout for rollout in lasting if rollout.needs_surge or rollout.keeps_pods]
+
+    def measure_peak(running: Iterable[Rollout]) -> Amounts:
+        held = sum((during[rollout] for rollout in running), Counter[str]())
+        surging = (
+            held - during[rollout] + lasting[rollout] + _measure_live_pods(rollout.live_pods[:1], quota)
+            for rollout in surges
+        )
+        peak = _find_maximum((*peaks, *surging))
+        peak.subtract(freed)
+        return peak
+
     # Jobs that are not hooks run beside the hooks, which run one at a time
     most = final + _find_maximum(total for rollout, total in jobs.items() if rollout.workload.hooks)
     most += sum((total for rollout, total in jobs.items() if not rollout.workload.hooks), Counter())
     most += sum((usages[rollout] for rollout in surges), Counter())
     most -= sum((amounts for rollout, amounts in during.items() if not rollout.keeps_pods), Counter())
-    return _QuotaDemand(least, most, {name for total in totals.values() for name in total})
+    created = {name for total in totals.values() for name in total}
+    return _QuotaDemand(measure_peak(steady), measure_peak(lasting), most, created)
 
 
 def _add_object_demand(
@@ -166,7 +177,10 @@ def _add_object_demand(
             lasting += secret
     least = (lasting + hooks[AFTER]) | hooks[BEFORE]
     return _QuotaDemand(
-        Counter({**demand.least, **least}), demand.most + lasting + temporary, demand.created | least.keys()
+        least=Counter({**demand.least, **least}),
+        likely=Counter({**demand.likely, **least}),
+        most=demand.most + lasting + temporary,
+        created=demand.created | least.keys(),
     )
 
 
@@ -180,18 +194,20 @@ def _report_exceeded_quota(
     installation: Installation, cluster: Snapshot, quota: KubernetesObject, demand: _QuotaDemand
 ) -> Iterator[Finding]:
     hard, used = parse_amounts(get_map(quota["spec"], "hard")), parse_amounts(get_map(quota.get("status"), "used"))
-    exceeded = [name for name in hard if name in demand.created and used[name] + demand.least[name] > hard[name]]
+    exceeded = [name for name in hard if name in demand.created and used[name] + demand.likely[name] > hard[name]]
     if not exceeded:
         return
+    is_certain = any(used[name] + demand.least[name] > hard[name] for name in exceeded)
     name, namespace = quota["metadata"]["name"], quota["metadata"]["namespace"]
     details = (
-        f"{resource} needs {format_amount(resource, used[resource] + demand.least[resource])} but is limited to "
+        f"{resource} needs {format_amount(resource, used[resource] + demand.likely[resource])} but is limited to "
         f"{format_amount(resource, hard[resource])} ({format_amount(resource, used[resource])} in use now)"
         for resource in exceeded
     )
-    message = f"the release will exceed ResourceQuota {name} in namespace {namespace}: {'; '.join(details)}"
+    prediction = "the release will exceed" if is_certain else "a rolling update may be blocked by"
+    message = f"{prediction} ResourceQuota {name} in namespace {namespace}: {'; '.join(details)}"
     raised = {
-        resource: format_amount(resource, used[resource] + max(demand.most[resource], demand.least[resource]))
+        resource: format_amount(resource, used[resource] + max(demand.most[resource], demand.likely[resource]))
         for resource in exceeded
     }
     patch = json.dumps({"spec": {"hard": raised}}, separators=(",", ":"))
@@ -203,9 +219,8 @@ def _report_exceeded_quota(
         if resource.endswith(ending) and "ephemeral" not in resource
     ]
     location = installation.locate_value(*keys) if keys else Location()
-    yield location.report(
-        "quota-exceeded", message, hint=suggest_command(command, "request less, or raise the quota: ")
-    )
+    hint = suggest_command(command, "request less, or raise the quota: ")
+    yield location.report("quota-exceeded", message, is_certain=is_certain, hint=hint)
 
 
 def _multiply_amounts(amounts: Mapping[str, int], factor: int) -> Amounts:

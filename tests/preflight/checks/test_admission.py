@@ -48,6 +48,31 @@ def test_job_quota_counts_one_hook_at_a_time(acls, limit, status):
     assert run_check(check_quotas, values, [make_quota({"count/jobs.batch": limit})]).status == status
 
 
+@pytest.mark.parametrize(
+    ("restarted", "limit", "status"),
+    [
+        ("syncCatalog", "2", "failed"),
+        ("defaults", "2", "warning"),
+        ("defaults", "3", "passed"),
+        ("server", "2", "passed"),
+    ],
+)
+def test_extra_pod_may_take_the_quota_of_a_restarting_server(restarted, limit, status):
+    values = SERVER + "syncCatalog: {enabled: true}\n"
+    release = make_release(values)
+    pods = [
+        {
+            **make_pod("node"),
+            "metadata": {**data["spec"]["template"]["metadata"], "name": data["kind"], "namespace": "consul"},
+        }
+        for data in release.objects
+        if data["kind"] in ("Deployment", "StatefulSet")
+    ]
+    quota = {**make_quota({"pods": limit}), "status": {"used": {"pods": "2"}}}
+    upgrade = make_installation(f"{values}pods: {{{restarted}: {{annotations: {{restart: now}}}}}}", existing=release)
+    assert run_check(check_quotas, upgrade, [quota, *pods]).status == status
+
+
 def test_missing_resources_are_not_reported_if_limit_ranges_are_unreadable():
     outcome = run_check(check_quotas, SERVER, [make_quota({"cpu": "9"})], forbidden=["LimitRange"])
     assert (outcome.status, outcome.findings) == ("not checked", ())
