@@ -15,6 +15,7 @@ from chartgen.preflight.fleet import ChartPreflight
 from chartgen.preflight.run import PreflightResult
 from chartgen.report.terminal import make_painter
 from chartgen.report.text import format_severity_counts
+from chartgen.secrets.redact import is_redacted
 from chartgen.target.text import describe_target, serialize_target
 from chartgen.values.user_text import replace_nonprintable
 
@@ -138,6 +139,8 @@ def _format_conclusion(result: PreflightResult, commands: Sequence[str], *, has_
         sentences.append(f"This upgrade is not routine. Review the changes and steps {steps} first.")
     if helm.secret_keys:
         sentences.append(f"Replace FILE with a values file that sets {', '.join(helm.secret_keys)}.")
+    if any(map(is_redacted, commands)):
+        sentences.append("Secrets are redacted: replace each `(N characters)` with the value that you passed.")
     if " ARCHIVE " in commands[-1]:
         sentences.append("Replace ARCHIVE with the archive that the build writes.")
     return " ".join((*sentences, f"To {helm.action}, run:\n\n")) + "\n".join(f"  {command}" for command in commands)

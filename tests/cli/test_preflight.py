@@ -206,6 +206,12 @@ def test_secrets_of_the_release_are_never_printed(project: Project) -> None:
     assert "ConfigMap/" in dropped.stdout and token not in str((kept, dropped))
 
 
+def test_command_with_a_redacted_secret_says_so(project: Project) -> None:
+    token = "3f2a9c1e-7b4d-4e8a-9c6f-1d2e3f4a5b6c"
+    result = project.run("preflight", "-f", "values.yaml", "--set", f"server.extraEnvironmentVars.HTTP_TOKEN={token}")
+    assert "Secrets are redacted" in result.stdout and token not in str(result)
+
+
 def test_upgrade_with_manual_steps_withholds_the_helm_command(project: Project) -> None:
     project.install()
     arguments = (
