@@ -32,7 +32,7 @@ types:
   DaemonSetUpdateStrategy: {choices: {type: [RollingUpdate, OnDelete]}, cross_field_check: check_daemon_set_strategy}
   Deployment: {required: [spec]}
   DeploymentSpec: {required: [selector], cross_field_check: check_long_running_workload}
-  DeploymentStrategy: {choices: {type: [RollingUpdate, Recreate]}, cross_field_check: check_update_strategy}
+  DeploymentStrategy: {choices: {type: [RollingUpdate, Recreate]}, cross_field_check: check_deployment_strategy}
   EnvFromSource: {formats: {prefix: env_var_name}, cross_field_check: check_env_source}
   EnvVar: {required: [name], formats: {name: env_var_name}, cross_field_check: check_env_var}
   EnvVarSource: {cross_field_check: check_env_source}

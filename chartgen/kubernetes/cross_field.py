@@ -36,18 +36,23 @@ def _list_set_fields(node: Node, names: Collection[str]) -> list[str]:
     return [name for name in names if node.get(name) is not None]
 
 
+def _get_name(node: Any) -> str:
+    """Return the `name` of a map as a string, even if the map or its name is malformed."""
+    return str(as_map(node).get("name"))
+
+
 # ---------------------------------------------------------------- workloads
 
 
 def _check_workload(spec: Node, *policies: str) -> Iterator[ObjectFinding]:
     """Validate a workload's volume mounts, selector and restart policy. `policies` lists the allowed policies."""
     template = get_map(spec, "template")
-    claims = {get_map(claim, "metadata").get("name") for _, claim in iter_list_items(spec, "volumeClaimTemplates")}
-    volumes = claims | {as_map(volume).get("name") for _, volume in iter_list_items(template, "spec", "volumes")}
+    claims = {_get_name(get_map(claim, "metadata")) for _, claim in iter_list_items(spec, "volumeClaimTemplates")}
+    volumes = claims | {_get_name(volume) for _, volume in iter_list_items(template, "spec", "volumes")}
     for group in _CONTAINERS:
         for path, container in iter_list_items(template, "spec", group):
             for mount_path, mount in iter_list_items(container, "volumeMounts"):
-                name = as_map(mount).get("name")
+                name = _get_name(mount)
                 if name not in volumes and not has_placeholder(name):
                     name_path = ("template", *path, *mount_path, "name")
                     yield ObjectFinding(name_path, f"volume {name} is not defined in the pod", "the name of a volume")
@@ -72,21 +77,27 @@ def check_job(spec: Node) -> Iterator[ObjectFinding]:
     return _check_workload(spec, "Never", "OnFailure")
 
 
-def check_update_strategy(strategy: Node) -> Iterator[ObjectFinding]:
-    """Validate the update strategy of a Deployment or DaemonSet."""
-    rolling, kind = get_map(strategy, "rollingUpdate"), strategy.get("type")
-    if kind == "Recreate" and rolling:
-        expected = "type: RollingUpdate, or rollingUpdate: null"
-        yield ObjectFinding(("rollingUpdate",), "rollingUpdate is not allowed with the Recreate strategy", expected)
-    if rolling.get("maxUnavailable") in (0, "0%") and rolling.get("maxSurge") in (0, "0%", None):
+def _check_rolling_update(strategy: Node, default_surge: int | str) -> Iterator[ObjectFinding]:
+    """Report a rolling update that can neither add nor remove a pod."""
+    rolling = get_map(strategy, "rollingUpdate")
+    surge = default_surge if rolling.get("maxSurge") is None else rolling["maxSurge"]
+    if rolling.get("maxUnavailable") in (0, "0%") and surge in (0, "0%"):
         message = "maxSurge and maxUnavailable cannot both be 0"
         expected = "1 or more for maxSurge or maxUnavailable"
         yield ObjectFinding(("rollingUpdate", "maxUnavailable"), message, expected)
 
 
+def check_deployment_strategy(strategy: Node) -> Iterator[ObjectFinding]:
+    """Validate a Deployment's update strategy."""
+    if strategy.get("type") == "Recreate" and get_map(strategy, "rollingUpdate"):
+        expected = "type: RollingUpdate, or rollingUpdate: null"
+        yield ObjectFinding(("rollingUpdate",), "rollingUpdate is not allowed with the Recreate strategy", expected)
+    yield from _check_rolling_update(strategy, default_surge="25%")
+
+
 def check_daemon_set_strategy(strategy: Node) -> Iterator[ObjectFinding]:
     """Validate a DaemonSet's update strategy, in which only one of `maxSurge` and `maxUnavailable` may be nonzero."""
-    yield from check_update_strategy(strategy)
+    yield from _check_rolling_update(strategy, default_surge=0)
     rolling = get_map(strategy, "rollingUpdate")
     if rolling.get("maxSurge") not in (0, "0%", None) and rolling.get("maxUnavailable", 1) not in (0, "0%"):
         message = "a DaemonSet cannot have both a nonzero maxSurge and a nonzero maxUnavailable"
@@ -112,26 +123,38 @@ def check_autoscaler(spec: Node) -> Iterator[ObjectFinding]:
 
 
 def check_pod(spec: Node) -> Iterator[ObjectFinding]:
-    """Validate the container names and host ports of a PodSpec."""
-    names: set[Any] = set()
-    used_ports: set[tuple[Any, ...]] = set()
-    for group in _CONTAINERS:
-        for path, container in iter_list_items(spec, group):
-            name = as_map(container).get("name")
-            if name in names:
-                yield ObjectFinding((*path, "name"), f"duplicate container name {name}", "a different name")
-            names.add(name)
-            for port_path, port in iter_list_items(container, "ports"):
-                host_port, host_port_path = as_map(port).get("hostPort"), (*path, *port_path, "hostPort")
-                if not host_port:
-                    continue
-                if spec.get("hostNetwork") and host_port != port.get("containerPort"):
-                    message = "with hostNetwork, hostPort must equal containerPort"
-                    yield ObjectFinding(host_port_path, message, str(port.get("containerPort")))
-                key = (port.get("protocol") or "TCP", port.get("hostIP") or "", host_port)
-                if key in used_ports:
-                    yield ObjectFinding(host_port_path, f"host port {host_port} is used twice", "a different port")
-                used_ports.add(key)
+    """Validate the container names, resource claims and host ports of a PodSpec."""
+    containers, init_containers = ([*iter_list_items(spec, group)] for group in _CONTAINERS)
+    claims = {_get_name(claim) for _, claim in iter_list_items(spec, "resourceClaims")}
+    names: set[str] = set()
+    for path, container in (*containers, *init_containers):
+        if (name := _get_name(container)) in names:
+            yield ObjectFinding((*path, "name"), f"duplicate container name {name}", "a different name")
+        names.add(name)
+        for _, claim in iter_list_items(container, "resources", "claims"):
+            if _get_name(claim) not in claims:
+                message = f"the pod has no resource claim {_get_name(claim)}"
+                yield ObjectFinding((*path, "resources", "claims"), message, "only claims in the pod's resourceClaims")
+    # init containers run one at a time
+    for concurrent in (containers, *([entry] for entry in init_containers)):
+        yield from _check_host_ports(concurrent, uses_host_network=bool(spec.get("hostNetwork")))
+
+
+def _check_host_ports(containers: list[tuple[KeyPath, Any]], *, uses_host_network: bool) -> Iterator[ObjectFinding]:
+    """Validate the host ports of containers that run at the same time."""
+    used_ports: set[str] = set()
+    for path, container in containers:
+        for port_path, port in iter_list_items(container, "ports"):
+            host_port, host_port_path = as_map(port).get("hostPort"), (*path, *port_path, "hostPort")
+            if not host_port:
+                continue
+            if uses_host_network and host_port != port.get("containerPort"):
+                message = "with hostNetwork, hostPort must equal containerPort"
+                yield ObjectFinding(host_port_path, message, str(port.get("containerPort")))
+            key = f"{port.get('protocol') or 'TCP'}/{port.get('hostIP') or ''}/{host_port}"
+            if key in used_ports:
+                yield ObjectFinding(host_port_path, f"host port {host_port} is used twice", "a different port")
+            used_ports.add(key)
 
 
 def check_volume(node: Node) -> Iterator[ObjectFinding]:
@@ -202,10 +225,8 @@ def check_pvc_resources(node: Node) -> Iterator[ObjectFinding]:
 
 
 def check_container_resources(node: Node) -> Iterator[ObjectFinding]:
-    """Validate the resource quantities, names and claims of a container."""
+    """Validate the resource quantities and names of a container."""
     yield from check_resources(node)
-    if node.get("claims"):
-        yield ObjectFinding(("claims",), "the pod has no resource claims", "no claims")
     for kind in ("limits", "requests"):
         for name in get_map(node, kind):
             if (

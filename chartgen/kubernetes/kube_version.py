@@ -9,8 +9,6 @@ OLDEST_SUPPORTED = (1, 22)
 OLDEST_MAINTAINED = (1, 35)
 # the newest known version; a chart built for it is assumed to work on later versions
 NEWEST_KNOWN = (1, 38)
-# the newest version with strict schemas and a tested API server
-NEWEST_TESTED = (1, 37)
 
 
 def parse_kube_version(text: str | None) -> tuple[int, int] | None:

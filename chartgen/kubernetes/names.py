@@ -2,7 +2,8 @@
 
 Most names are DNS subdomains of at most 253 characters. A Service name is a DNS label, and a Job name becomes a label
 on its pods, so both are limited to 63 characters. A StatefulSet appends an 11-character hash suffix to its name for the
-`controller-revision-hash` label, and creates no pods if the result is too long.
+`controller-revision-hash` label, and creates no pods if the result is too long. A CronJob appends as much to the names of
+its Jobs.
 """
 
 from collections.abc import Iterator, Mapping
@@ -22,6 +23,7 @@ _HASH_LENGTH = len("-5dfb647fd4")
 _MAX_LENGTHS = {
     "Service": MAX_LABEL_LENGTH,
     "Job": MAX_LABEL_LENGTH,
+    "CronJob": MAX_LABEL_LENGTH - _HASH_LENGTH,
     "Pod": MAX_LABEL_LENGTH,
     "StatefulSet": MAX_LABEL_LENGTH - _HASH_LENGTH,
 }

@@ -62,11 +62,6 @@ def _load_validator(version: Version, api_version: str, kind: str) -> Any:
     return jsonschema_rs.Draft202012Validator(json.loads(text), registry=_load_definitions(version))
 
 
-def is_kind_defined(data: dict[str, Any], version: Version) -> bool:
-    """Return whether this Kubernetes version defines the object's kind."""
-    return _load_validator(version, str(data.get("apiVersion")), str(data.get("kind"))) is not None
-
-
 def find_schema_violations(data: dict[str, Any], version: Version) -> Iterator[tuple[KeyPath, str, Any]]:
     """Yield (path, message, offending value) for each schema violation in an object."""
     validator = _load_validator(version, str(data.get("apiVersion")), str(data.get("kind")))

@@ -23,10 +23,6 @@ def test_version_is_validated(text: str, severity: str | None) -> None:
     assert [one.severity for one in kube_version.check_kube_version(text)] == ([severity] if severity else [])
 
 
-def test_newest_tested_version_has_schemas() -> None:
-    assert strict_schemas.list_schema_versions()[-1] == kube_version.NEWEST_TESTED
-
-
 def test_cluster_tests_cover_the_oldest_maintained_and_newest_versions() -> None:
     asked = [tuple(map(int, one.split(".")[:2])) for one in programs.KUBERNETES.values()]
-    assert asked == [kube_version.NEWEST_TESTED, kube_version.OLDEST_MAINTAINED]
+    assert asked == [strict_schemas.list_schema_versions()[-1], kube_version.OLDEST_MAINTAINED]

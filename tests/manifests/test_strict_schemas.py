@@ -25,7 +25,9 @@ FOREIGN = {"SecurityContextConstraints", "NetworkAttachmentDefinition", "PodMoni
 def test_every_object_is_valid(path: Path) -> None:
     for version in VERSIONS:
         for file, data in compiled.list_objects(path):
-            assert strict_schemas.is_kind_defined(data, version) or data["kind"] in FOREIGN, data["kind"]
+            # an unknown kind has no violations at all
+            is_checked = any(strict_schemas.find_schema_violations({**data, "unknownField": 1}, version))
+            assert is_checked or data["kind"] in FOREIGN, data["kind"]
             assert list(strict_schemas.find_schema_violations(data, version)) == [], (file, version)
 
 
