@@ -36,9 +36,9 @@ def check_case(code: str, file: str = "manifests.yaml") -> list[Finding]:
 def _check_example(code: str, text: str, installation: Installation) -> list[Finding]:
     """Return the findings of manifests, as the resources of the test case's kustomization if it has one."""
     kustomization = CASES / code / "kustomization.yaml"
-    if not kustomization.is_file():
-        return runner.check_text(text, installation)
-    files = {kustomization.name: kustomization.read_text(encoding="utf-8"), "manifests.yaml": text}
+    files = {"manifests.yaml": text}
+    if kustomization.is_file():
+        files[kustomization.name] = kustomization.read_text(encoding="utf-8")
     return [
         finding for _, finding in runner.check_groups(load_manifests(files, files.get).groups, installation).findings
     ]

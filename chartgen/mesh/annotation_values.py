@@ -11,7 +11,7 @@ from chartgen.mesh.objects import MeshObject
 from chartgen.mesh.pods import strconv
 from chartgen.mesh.pods.pod import Pod
 from chartgen.mesh.pods.strconv import MAX_PORT, parse_json
-from chartgen.mesh.resources.formats import parse_duration
+from chartgen.mesh.resources.formats import is_cipher_suite, parse_duration
 from chartgen.schema.annotations import ValueType
 
 _FIRST_UNPRIVILEGED_PORT = 1024
@@ -27,8 +27,6 @@ def is_valid_value(text: str, value_type: ValueType, object_: MeshObject, pod: P
     if value_type.minimum is not None:
         number = strconv.parse_decimal(text)
         return number is not None and value_type.minimum <= number <= (value_type.maximum or number)
-    if value_type.name == "cipher-suites":
-        return all(suite.strip() in value_type.suggestions for suite in text.split(","))
     if value_type.name == "service-port":
         names = (as_map(port).get("name") for _, port in object_.iter_items("spec", "ports"))
         return strconv.parse_integer_literal(text) is not None or text in names
@@ -94,6 +92,7 @@ _VALIDATORS: Mapping[str, Callable[[str], bool]] = {
     # has its own checks
     "upstreams": lambda _: True,
     "boolean": lambda text: strconv.parse_bool(text) is not None,
+    "cipher-suites": lambda text: all(is_cipher_suite(suite.strip()) for suite in text.split(",")),
     "unsigned": lambda text: strconv.parse_unsigned(text) is not None,
     "port-ranges": lambda text: all(map(_is_port_range, text.split(","))),
     "networks": lambda text: all(map(_is_network, text.split(","))),

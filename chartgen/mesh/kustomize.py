@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any
 
 from chartgen.discovery.declarations import KUSTOMIZATION_NAMES
+from chartgen.discovery.label_selectors import matches_selector_string
 from chartgen.findings import KeyPath, Rejected, Span
 from chartgen.kubernetes import merge_keys
 from chartgen.kubernetes.accessors import as_map, get_map, iter_list_items
@@ -162,7 +163,7 @@ def _get_implied_target(patch: Any) -> Mapping[str, Any]:
 
 
 def _is_target(object_: MeshObject, target: Mapping[str, Any]) -> bool:
-    """Return whether an object may match the target of a patch. Set-based selectors match every object."""
+    """Return whether an object matches the target of a patch."""
     written = object_.written or object_
     candidates: Mapping[str, Iterable[str]] = {
         "group": (object_.group,),
@@ -179,9 +180,8 @@ def _is_target(object_: MeshObject, target: Mapping[str, Any]) -> bool:
     except re.error:
         return False
     return is_named and all(
-        object_.get("metadata", field, key) == value
+        matches_selector_string(str(target.get(selector) or ""), object_.get_map("metadata", field).get)
         for selector, field in (("labelSelector", "labels"), ("annotationSelector", "annotations"))
-        for key, value in re.findall(r"([\w./-]+)\s*==?\s*([\w.-]*)", str(target.get(selector)))
     )
 
 

@@ -182,9 +182,6 @@ class ObjectSet:
     def __iter__(self) -> Iterator[MeshObject]:
         return iter(self._objects)
 
-    def __len__(self) -> int:
-        return len(self._objects)
-
     def list_kind(self, kind: str, group: str = "") -> Sequence[MeshObject]:
         """Return the objects of a kind, in the order of the input."""
         return self._by_kind.get((group, kind), ())

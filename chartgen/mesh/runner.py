@@ -9,7 +9,6 @@ from chartgen.mesh.check import Check, Problem, index_checks
 from chartgen.mesh.context import Installation, MeshContext
 from chartgen.mesh.objects import MeshObject, ObjectSet
 from chartgen.mesh.placeholders import has_placeholder
-from chartgen.mesh.reader import read_manifests
 from chartgen.schema import consul_versions
 from chartgen.values.access_tracking import InvalidValueError
 
@@ -30,12 +29,6 @@ class MeshResult(NamedTuple):
     findings: tuple[ObjectFinding, ...]
     # the codes of the checks that needed an unknown value for at least one object
     skipped: frozenset[str]
-
-
-def check_text(text: str, installation: Installation, name: str = "manifests.yaml") -> list[Finding]:
-    """Return the syntax errors and the findings of the manifests in one text."""
-    file = read_manifests(name, text)
-    return [*file.findings, *(entry.finding for entry in check_objects(ObjectSet(file.objects), installation).findings)]
 
 
 def check_groups(

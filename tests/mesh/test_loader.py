@@ -91,6 +91,23 @@ def test_build_equals_that_of_kustomize(tmp_path: Path, monkeypatch: pytest.Monk
     assert {object_.kind: object_.data for object_ in group} == expected
 
 
+@pytest.mark.parametrize(
+    ("selector", "is_patched"),
+    [
+        ("tier=db", True),
+        ("tier!=db", False),
+        ("tier in (db, cache)", True),
+        ("tier notin (db)", False),
+        ("team", False),
+    ],
+)
+def test_patch_applies_only_to_the_objects_that_its_selector_matches(selector: str, is_patched: bool) -> None:
+    kustomization = f"resources: [web.yaml]\npatches: [{{path: patch.yaml, target: {{labelSelector: '{selector}'}}}}]\n"
+    web = make_deployment("web").replace("  name: web\n", "  name: web\n  labels: {tier: db}\n", 1)
+    files = {"kustomization.yaml": kustomization, "web.yaml": web, "patch.yaml": PATCH.format("db")}
+    assert ("error upstream-invalid patch.yaml:9" in check_files(files)) == is_patched
+
+
 def test_directories_for_different_clusters_are_not_mixed() -> None:
     tcp = make_resource("ProxyDefaults", "global", "{config: {protocol: tcp}}")
     assert check_files({"dc1/a.yaml": HTTP, "dc1/b.yaml": ROUTER, "dc2/a.yaml": tcp}) == []

@@ -7,7 +7,9 @@ from typing import Any
 from chartgen.compiler.options import Options
 from chartgen.findings import Finding
 from chartgen.mesh.context import Installation
-from chartgen.mesh.runner import check_text
+from chartgen.mesh.objects import ObjectSet
+from chartgen.mesh.reader import read_manifests
+from chartgen.mesh.runner import check_objects
 from chartgen.values.source import read_mapping
 
 DEFAULT_VALUES: Mapping[str, Any] = {}
@@ -18,6 +20,12 @@ def make_installation(values: Mapping[str, Any] | None = DEFAULT_VALUES, consul:
     sources = [read_mapping(values or {})]
     target = Options(consul=consul).resolve_target(sources)
     return Installation(target=target) if values is None else Installation.from_sources(sources, target)
+
+
+def check_text(text: str, installation: Installation) -> list[Finding]:
+    """Return the syntax errors and the findings of the manifests in one text."""
+    file = read_manifests("manifests.yaml", text)
+    return [*file.findings, *(entry.finding for entry in check_objects(ObjectSet(file.objects), installation).findings)]
 
 
 def check_manifests(

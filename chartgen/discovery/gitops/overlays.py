@@ -10,6 +10,7 @@ from chartgen.discovery.declarations import KUSTOMIZATION_NAMES
 from chartgen.discovery.documents import parse_documents
 from chartgen.discovery.gitops.kubernetes_objects import KubernetesObject, ManifestReader
 from chartgen.discovery.gitops.patches import apply_json_patch, merge_nodes, set_field
+from chartgen.discovery.label_selectors import matches_selector_string
 from chartgen.discovery.repository import Repository, get_directory
 from chartgen.discovery.segments import Segment, TextFile
 from chartgen.discovery.yaml_nodes import YamlCursor, get_first_nonempty_node, read_node, read_segments
@@ -207,13 +208,9 @@ def _has_regex_match(pattern: str | None, texts: Iterable[str | None]) -> bool:
 
 def _is_selected_by_labels(selector: str | None, labels: YamlCursor) -> bool:
     """Return whether labels or annotations satisfy a Kubernetes label selector."""
-    requirements = re.findall(r"(!?)([\w./-]+)\s*(?:(!=|==?|notin\b|in\b)\s*(\([^)]*\)|[^,]*))?", selector or "")
-    for negation, key, operator, operand in requirements:
-        label = labels.get(key)
-        is_match = label.text in re.findall(r"[\w.-]+", operand) if operator else label.is_set
-        if is_match == bool(negation or operator in ("!=", "notin")):
-            return False
-    return True
+    return matches_selector_string(
+        selector or "", lambda key: (labels.get(key).text or "") if labels.get(key).is_set else None
+    )
 
 
 def _mark_replaced_fields_unknown(item: KubernetesObject, kustomization: YamlCursor) -> KubernetesObject:

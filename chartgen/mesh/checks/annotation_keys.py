@@ -87,17 +87,13 @@ def annotation_unused(object_: MeshObject, context: MeshContext) -> Iterator[Pro
             yield Problem(f"{use.key} has no effect, because the injector sets it", use.path, hint)
         elif use.entry and (feature := use.entry.needs) and not _is_false(use):
             # multi-service-feature reports that the annotation gets the pod rejected
-            if use.name == "enable-metrics-merging" and _has_several_services(object_, context):
+            if use.name == "enable-metrics-merging" and get_pod(object_, context).has_several_services:
                 continue
             is_supported = not use.entry.since or is_consul_at_least(use.entry.since)
             if is_supported and is_feature_enabled(feature, object_, context) is False:
                 yield Problem(
                     f"{use.key} has no effect without {feature.name}", use.path, f"{feature.hint}, or remove it"
                 )
-
-
-def _has_several_services(workload: MeshObject, context: MeshContext) -> bool:
-    return get_pod(workload, context).has_several_services
 
 
 def _report_uninjected_pod(workload: MeshObject, uses: list[KeyUse], context: MeshContext) -> Iterator[Problem]:

@@ -13,9 +13,9 @@ from chartgen.mesh.objects import MeshObject
 from chartgen.mesh.pods import strconv
 from chartgen.mesh.pods.injection import find_exclusion, for_injected_pods, is_injection_requested
 from chartgen.mesh.pods.pod import DATA_VOLUME, INIT_CONTAINER, SIDECAR, SIDECAR_USER, Pod, get_pod
-from chartgen.schema.annotations import PREFIX
+from chartgen.schema.annotations import OUTCOMES, PREFIX
 
-_REJECTED = "the pod will be rejected"
+_REJECTED = OUTCOMES["rejected"]
 _ENFORCE_LABEL = ("metadata", "labels", "pod-security.kubernetes.io/enforce")
 # the volume that the injector adds if ProxyDefaults writes access logs to a file
 _ACCESS_LOG_VOLUME = "envoy-access-logs"

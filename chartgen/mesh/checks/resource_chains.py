@@ -7,7 +7,16 @@ from chartgen.findings import KeyPath, format_path
 from chartgen.mesh.check import Problem, check, match_kinds
 from chartgen.mesh.context import MeshContext
 from chartgen.mesh.objects import CONSUL_GROUP, MeshObject
-from chartgen.mesh.resources.chains import CHAIN_KINDS, Chains, Link, Protocol, Service, enters_splitter, index_chains
+from chartgen.mesh.resources.chains import (
+    CHAIN_KINDS,
+    PROTOCOLS,
+    Chains,
+    Link,
+    Protocol,
+    Service,
+    enters_splitter,
+    index_chains,
+)
 from chartgen.schema.suggest import find_closest_name
 
 Related: TypeAlias = tuple[tuple[MeshObject, KeyPath], ...]
@@ -17,10 +26,9 @@ _TARGET_KINDS: tuple[str, ...] = ("ServiceSplitter", "ServiceResolver")
 def _describe_protocol(protocol: Protocol) -> str:
     """Describe a service's protocol, and its origin unless a ServiceDefaults sets it."""
     text = f"{protocol.service.name} has the protocol {protocol.name}"
-    is_explicit = any(resource.get(*path) for resource, path in protocol.origin)
     if protocol.is_declared:
-        return text if is_explicit else f"{text} because its ServiceDefaults omits protocol"
-    return f"{text} from ProxyDefaults" if is_explicit else f"{text} by default"
+        return text if protocol.is_explicit else f"{text} because its ServiceDefaults omits protocol"
+    return f"{text} from ProxyDefaults" if protocol.is_explicit else f"{text} by default"
 
 
 def _suggest_protocol(protocol: Protocol, wanted: str) -> str:
@@ -28,8 +36,7 @@ def _suggest_protocol(protocol: Protocol, wanted: str) -> str:
     if not protocol.is_declared:
         return f"add a ServiceDefaults named {name} with protocol: {wanted}, unless one exists elsewhere"
     hint = f"set protocol: {wanted} in the ServiceDefaults {name}"
-    is_explicit = any(resource.get(*path) for resource, path in protocol.origin)
-    return hint if is_explicit else f"{hint}; it does not inherit the protocol of ProxyDefaults"
+    return hint if protocol.is_explicit else f"{hint}; it does not inherit the protocol of ProxyDefaults"
 
 
 @check("error", match_kinds("ServiceRouter", "ServiceSplitter", "ServiceIntentions"))
@@ -120,7 +127,7 @@ def listener_protocol_mismatch(gateway: MeshObject, context: MeshContext) -> Ite
         for index, entry in enumerate(listener.get("services", ())):
             service = chains.resolve_service(gateway, entry.get("name", ""), entry)
             protocol = chains.find_chain_protocol(service) if service else None
-            if protocol is not None and wanted in ("tcp", "http", "http2", "grpc") and protocol.name != wanted:
+            if protocol is not None and wanted in PROTOCOLS and protocol.name != wanted:
                 yield Problem(
                     f"the listener has the protocol {wanted}, but {_describe_protocol(protocol)}",
                     ("spec", "listeners", listener_index, "services", index, "name"),

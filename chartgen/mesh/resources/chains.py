@@ -14,7 +14,7 @@ from chartgen.mesh.placeholders import has_placeholder
 from chartgen.mesh.resources.validation import validate_resource
 
 CHAIN_KINDS = ("ServiceRouter", "ServiceSplitter", "ServiceResolver")
-HTTP_PROTOCOLS = ("http", "http2", "grpc")
+PROTOCOLS = ("tcp", "http", "http2", "grpc")
 
 
 class Service(NamedTuple):
@@ -49,6 +49,11 @@ class Protocol(NamedTuple):
     origin: tuple[tuple[MeshObject, KeyPath], ...]
     # whether the service has a ServiceDefaults; otherwise one that was not read may change the protocol
     is_declared: bool
+
+    @property
+    def is_explicit(self) -> bool:
+        """Whether a resource sets the protocol, instead of leaving it at the default."""
+        return any(resource.get(*path) for resource, path in self.origin)
 
 
 def index_chains(context: MeshContext) -> "Chains":
@@ -146,7 +151,7 @@ class Chains:
         key_path: KeyPath = ("spec", "protocol") if is_declared else ("spec", "config", "protocol")
         value = resources[0].get(*key_path)
         name = str(value or "tcp").lower()
-        if len(resources) > 1 or name not in ("tcp", *HTTP_PROTOCOLS) or not (value or self.is_reliable(resources[0])):
+        if len(resources) > 1 or name not in PROTOCOLS or not (value or self.is_reliable(resources[0])):
             return None
         return Protocol(name, service, ((resources[0], key_path),), is_declared)
 

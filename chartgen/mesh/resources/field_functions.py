@@ -1,5 +1,6 @@
 """The field rules that relate several fields in ways that the notation cannot express. Rules name them in `check`."""
 
+import math
 import re
 import struct
 from collections.abc import Callable, Iterator, Mapping
@@ -52,6 +53,14 @@ def _check_split_weights(splits: Field) -> Iterator[Problem]:
     else:
         message = f"the weights of spec.splits add up to {sum(weights):g} instead of 100"
         yield Problem(message, splits.path, "each weight is a percentage; make them add up to 100")
+
+
+def _check_split_rounding(splits: Field) -> Iterator[Problem]:
+    weights = (_round_to_float32(split.get("weight", 0)) for split in splits.value)
+    hundredths = sum(math.floor(_round_to_float32(weight * 100) + 0.5) for weight in weights)
+    if splits.value and hundredths != 100 * 100:
+        message = f"the weights of spec.splits add up to {hundredths / 100:g} after each is rounded to two decimals"
+        yield Problem(message, splits.path, "use weights with at most two decimals that add up to 100")
 
 
 def _check_split_destinations(splits: Field) -> Iterator[Problem]:
@@ -181,6 +190,7 @@ FUNCTIONS: Mapping[str, Callable[[Field], Iterator[Problem]]] = {
     "sds-clusters": _check_sds_clusters,
     "session-cookie": _check_session_cookie,
     "split-destinations": _check_split_destinations,
+    "split-rounding": _check_split_rounding,
     "split-weights": _check_split_weights,
     "subset-names": _check_subset_names,
     "tls-version-order": _check_tls_version_order,

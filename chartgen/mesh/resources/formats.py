@@ -4,6 +4,7 @@ import re
 from collections.abc import Callable, Mapping
 from typing import NamedTuple
 
+from chartgen import bundle
 from chartgen.mesh.pods.strconv import INVALID_JSON, parse_json
 from chartgen.mesh.resources.filters import is_valid_filter
 
@@ -41,6 +42,11 @@ def parse_duration(text: str) -> float | None:
     return -seconds if text.startswith("-") else seconds
 
 
+def is_cipher_suite(text: str) -> bool:
+    """Return whether Consul can configure a TLS cipher suite in Envoy."""
+    return text in bundle.load_table("annotations")["types"]["cipher-suites"]["suggestions"]
+
+
 def _is_domain_name(text: str) -> bool:
     """Return whether Consul accepts a host name. It limits only the lengths, so IP addresses pass too."""
     labels = text.removesuffix(".").encode(errors="replace").split(b".")
@@ -57,6 +63,9 @@ RULE_FORMATS: Mapping[str, Format] = {
         lambda text: _is_domain_name(text) and "*" not in text, "an IP address, or a host name without a wildcard"
     ),
     "base64": Format(_is_base64, "Base64-encoded text"),
+    "cipher-suite": Format(
+        is_cipher_suite, "a cipher suite that Envoy supports, such as TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256"
+    ),
     "duration": Format(
         lambda text: parse_duration(text) is not None, "a duration such as 500ms, 30s or 1h30m; the largest unit is h"
     ),

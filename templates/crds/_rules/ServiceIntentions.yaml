@@ -30,3 +30,4 @@ consul:
   - {at: "sources[].permissions[].http", at-least-one: [pathExact, pathPrefix, pathRegex, header, methods]}
   - {at: "sources[].permissions[].http.header[]", required: [name]}
   - {at: "sources[].permissions[].http.header[]", at-least-one: [exact, prefix, suffix, contains, regex, present]}
+  - {at: "sources[].samenessGroup", needs: enterprise}

@@ -5,3 +5,4 @@ webhook:
   - {at: "splits[]", use: Tenancy}
 consul:
   - {at: splits, check: split-destinations}
+  - {at: splits, check: split-rounding}

@@ -50,6 +50,7 @@ TLSVersions:
     - {at: tlsMinVersion|tlsMaxVersion, enum: [TLS_AUTO, TLSv1_0, TLSv1_1, TLSv1_2, TLSv1_3]}
   consul:
     - {if: {tlsMinVersion: [TLSv1_3]}, forbidden: [cipherSuites]}
+    - {at: "cipherSuites[]", format: cipher-suite}
     - {check: tls-version-order}
 
 Peering:

@@ -170,6 +170,8 @@ ServiceSplitter:
     spec: '{splits: [{weight: «3.8¦4»}, {weight: «90.3¦90.5», service: b}, {weight: «5.9¦5.5», service: c}]}'
   - error: rejected splits[0].weight
     spec: '{splits: [{weight: «0.000001¦0»}, {weight: 100, service: b}]}'
+  - error: not-synced splits
+    spec: '{splits: [{weight: «12.125¦12.25»}, {weight: «87.875¦87.75», service: b}]}'
   - error: not-synced splits[1]
     spec: '{splits: [{weight: 50}, {weight: 50, service: «api¦b»}]}'
 
@@ -304,6 +306,8 @@ Mesh:
     spec: '{http: {incoming: {requestNormalization: {headersWithUnderscoresAction: «DROP¦DROP_HEADER»}}}}'
   - error: not-synced tls.outgoing.cipherSuites
     spec: '{tls: {outgoing: {tlsMinVersion: «TLSv1_3¦TLSv1_2», cipherSuites: [TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256]}}}'
+  - error: not-synced tls.incoming.cipherSuites[0]
+    spec: '{tls: {incoming: {cipherSuites: [«ECDHE-RSA-AES128-SHA¦TLS_ECDHE_RSA_WITH_AES_128_CBC_SHA»]}}}'
   - error: not-synced tls.outgoing.tlsMaxVersion
     spec: '{tls: {outgoing: {tlsMinVersion: TLSv1_3, tlsMaxVersion: «TLSv1_2¦TLS_AUTO»}}}'
 

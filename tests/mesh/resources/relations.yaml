@@ -108,6 +108,9 @@
   values: {global: {enableConsulNamespaces: true, adminPartitions: {enabled: true}, acls: {manageSystemACLs: true}}}
   resources: "«RateLimit¦ProxyDefaults» global {config: {}}"
 - finding: warning resource-needs-enterprise
+  says: spec.sources[0].samenessGroup
+  resources: "ServiceIntentions api {destination: {name: api}, sources: [{name: web, action: allow, «samenessGroup¦peer»: eu}]}"
+- finding: warning resource-needs-enterprise
   says: spec.prioritizeByLocality
   resources: "ServiceResolver api {«prioritizeByLocality: {mode: failover}¦»}"
 - finding: warning gateway-not-deployed

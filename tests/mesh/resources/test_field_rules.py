@@ -11,8 +11,7 @@ from chartgen.mesh.checks.resource_fields import FEATURES
 from chartgen.mesh.objects import CONSUL_GROUP
 from chartgen.mesh.resources import definitions, field_rules
 from chartgen.mesh.resources.json_schemas import iter_field_schemas
-from chartgen.mesh.runner import check_text
-from tests.support.mesh import make_installation
+from tests.support.mesh import check_text, make_installation
 from tests.support.resources import ENTERPRISE, format_resource, split_case
 
 CASES = yaml.safe_load(Path(__file__).with_name("field_rules.yaml").read_text(encoding="utf-8"))
