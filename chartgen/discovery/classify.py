@@ -21,8 +21,13 @@ _OTHER_CHARTS = bundle.load_table("other_charts")
 _MAIN_SECTIONS = frozenset(("global", "server", "client", "ui", "dns"))
 # other charts that have several of those sections
 _SIMILAR_CHARTS = ("argo", "boundary", "nomad", "prometheus", "vault", "waypoint")
-# only Consul values files reference the schema, locally or by URL, or begin with the line that `init` writes
-_CONSUL_MARKERS = ("consul-values.schema.json", "chartgen-consul-values.json", "# Values for Consul. `chartgen check")
+# only Consul values files reference the schema, locally or by URL, or begin with a line that `init` writes or wrote
+_CONSUL_MARKERS = (
+    "consul-values.schema.json",
+    "chartgen-consul-values.json",
+    "# Consul Helm values. Validate them with `chartgen check",
+    "# Values for Consul. `chartgen check",
+)
 # the maximum number of keys listed in a reason
 _MAX_LISTED_KEYS = 3
 # in a longer file, Consul values have at least one section whose name is spelled correctly

@@ -1,6 +1,7 @@
 """List the files of a directory as git sees them."""
 
 import os
+import re
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import NamedTuple
@@ -70,12 +71,21 @@ def _walk_directory(directory: Path, ignore_files: Sequence[_IgnoreFile], skip_u
 
 
 def _read_gitignore(directory: Path, prefix: str) -> list[_IgnoreFile]:
-    """Return a list with the directory's parsed .gitignore, or an empty list if it has none."""
+    """Return a list with the directory's parsed .gitignore, or an empty list if it has no readable one."""
     file = directory / ".gitignore"
-    if not file.is_file():
+    if not file.is_file() or not os.access(file, os.R_OK):
         return []
     lines = file.read_text(encoding="utf-8", errors="replace").splitlines()
-    return [_IgnoreFile(GitIgnoreSpec.from_lines(lines), prefix)]
+    return [_IgnoreFile(GitIgnoreSpec.from_lines(filter(_is_valid_pattern, lines)), prefix)]
+
+
+def _is_valid_pattern(line: str) -> bool:
+    """Return whether pathspec accepts a line. git treats an invalid pattern, such as `build\\`, as matching nothing."""
+    try:
+        GitIgnoreSpec.from_lines([line])
+    except (ValueError, re.error):
+        return False
+    return True
 
 
 def _is_ignored(name: str, ignore_files: Sequence[_IgnoreFile]) -> bool:

@@ -72,3 +72,11 @@ def test_init_uses_only_a_schema_in_its_repository(tmp_path: Path) -> None:
     # existing files are not overwritten
     assert run_chartgen("init", "--schema", "../../consul-values.schema.json", "a.yaml", cwd=folder).returncode == 0
     assert (tmp_path / "repository" / "consul-values.schema.json").read_text() == "{}"
+
+
+def test_starter_file_counts_as_consul_values_under_any_name(tmp_path: Path) -> None:
+    run_chartgen("init", "discovery.yaml", cwd=tmp_path)
+    file = tmp_path / "discovery.yaml"
+    file.write_text(file.read_text().replace("replicas: 3", 'replicas: "3"'))
+    run_chartgen("fix", ".", cwd=tmp_path)
+    assert "replicas: 3" in file.read_text()

@@ -46,3 +46,9 @@ def test_nothing_outside_the_repository_is_read(root: Path) -> None:
 def test_unsaved_buffers_hide_and_add_files(root: Path) -> None:
     repository = Repository(buffers={str(root / "live/main.tf"): "edited", "live/new.tf": "edited"})
     assert repository.find_files(".tf", "edited") == ["live/main.tf", "live/new.tf"]
+
+
+@pytest.mark.parametrize("pattern", ["!", "modules\\", "[z-a]"])
+def test_invalid_gitignore_pattern_matches_nothing(root: Path, pattern: str) -> None:
+    (root / ".gitignore").write_text(f"{pattern}\ngenerated/\n")
+    assert Repository().find_files((".tf", ".yaml")) == ["live/main.tf", "modules/other.tf"]
