@@ -65,16 +65,25 @@ def can_contain_consul(repository: Repository, directory: str, parents: tuple[st
 
 
 def find_chart_uses(
-    repository: Repository, directory: str, layers: Sequence[Layer], parents: tuple[str, ...] = ()
+    repository: Repository,
+    directory: str,
+    layers: Sequence[Layer],
+    parents: tuple[str, ...] = (),
+    *,
+    replaces_defaults: bool = False,
 ) -> Iterator[ChartUse]:
-    """Yield each enabled instance of HashiCorp's chart when the chart in `directory` is installed with `layers`."""
+    """Yield each enabled instance of HashiCorp's chart when the chart in `directory` is installed with `layers`.
+
+    With `replaces_defaults`, the chart's own values.yaml applies only if it is one of the layers.
+    """
     identity = charts.identify_local_chart(repository, directory)
     if identity is None or not can_contain_consul(repository, directory, parents):
         return
     metadata, defaults = (repository.normalize(f"{directory}/{name}") for name in ("Chart.yaml", "values.yaml"))
-    if repository.is_file(defaults):
-        # tools often list the chart's own values.yaml, which changes nothing
-        overrides = layers[1:] if layers and layers[0].source.name == defaults else layers
+    # tools often list the chart's own values.yaml, which changes nothing
+    is_listed = bool(layers) and layers[0].source.name == defaults
+    if repository.is_file(defaults) and (is_listed or not replaces_defaults):
+        overrides = layers[1:] if is_listed else layers
         base = read_file_layer(repository, defaults, Span(metadata, 0, 0))
         if identity.kind == "official":
             base = subchart_values.select_edited_values(base, identity.version)

@@ -2,6 +2,7 @@
 
 import copy
 import os
+import re
 from collections.abc import Iterable, Mapping
 from functools import cached_property
 from pathlib import Path
@@ -65,6 +66,10 @@ class Repository:
             return names
         return [name for name in names if (text := self.read_text(name)) and any(part in text for part in substrings)]
 
+    def find_glob_matches(self, pattern: str) -> list[str]:
+        """Return the files whose normalized names match a glob."""
+        return [*filter(compile_glob(pattern).fullmatch, self.files)]
+
     def resolve(self, directory: str, path: str) -> str | None:
         """Join `path` to `directory` and normalize the result. Return None for a URL or a path outside the repository.
 
@@ -111,6 +116,12 @@ class Repository:
 def get_directory(name: str) -> str:
     """Return the name of the directory that contains a file."""
     return Path(name).parent.as_posix()
+
+
+def compile_glob(pattern: str) -> re.Pattern[str]:
+    """Convert a glob to a regular expression. `**` matches across directories; `*` and `?` do not."""
+    wildcards = {"**/": "(?:.*/)?", "**": ".*", "*": "[^/]*", "?": "[^/]"}
+    return re.compile("".join(wildcards.get(part) or re.escape(part) for part in re.split(r"(\*\*/?|[*?])", pattern)))
 
 
 def _read_text(name: str) -> str | None:

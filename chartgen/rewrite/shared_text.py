@@ -44,7 +44,7 @@ def explain_other_use(repository: Repository, source: Source, fix: Fix, span: Sp
     if is_whole_file(source):
         return ""
     key = source.spans.get(fix.path, span)
-    if span.source != key.source or abs(span.line - key.line) > _MAX_ASSIGNMENT_LINES:
+    if {span.source, key.source} != {source.name} or abs(span.line - key.line) > _MAX_ASSIGNMENT_LINES:
         return "the value is a template input, which may be used elsewhere"
     parents = _iter_enclosing_lines(_read_lines(repository, span.source)[: span.line])
     if any(re.search(r"(?:^|[:-] +)&\S+", line) for line in parents):

@@ -155,3 +155,14 @@ def test_only_migrate_with_a_version_converts_what_the_pinned_chart_needs(tmp_pa
     assert converted.returncode == 1
     assert converted.stderr.endswith("until the version at helmfile.yaml:7 is 1.0.0 or later\n\n1 error\n")
     assert "controller" not in (tmp_path / "values.yaml").read_text()
+
+
+def test_key_in_the_environment_values_of_a_helmfile_is_left_to_the_user(tmp_path):
+    files = {
+        "helmfile.yaml": "values: [env.yaml]\n---\n" + format_helmfile("values: [values.yaml.gotmpl]"),
+        "env.yaml": "chart:\n  global:\n    logLevl: debug\n",
+        "values.yaml.gotmpl": "{{ toYaml .Values.chart }}\n",
+    }
+    write_repository(tmp_path, files)
+    assert "env.yaml:3: edit by hand" in run_chartgen("fix", ".", cwd=tmp_path).stderr
+    assert read_tree(tmp_path) == {name: text.encode() for name, text in files.items()}

@@ -8,11 +8,10 @@ from typing import Any
 
 from chartgen.discovery.documents import AssembledDocument
 from chartgen.discovery.gitops.patches import merge_nodes
-from chartgen.discovery.gitops.releases import compile_glob
 from chartgen.discovery.gitops.substitution import replace_matches
 from chartgen.discovery.gitops.template_functions import UNKNOWN, get_field
 from chartgen.discovery.gitops.templates import expand_template
-from chartgen.discovery.repository import Repository
+from chartgen.discovery.repository import Repository, compile_glob
 from chartgen.discovery.segments import Segment
 from chartgen.discovery.yaml_nodes import YamlCursor, read_node
 from chartgen.findings import Span

@@ -15,7 +15,6 @@ from chartgen.discovery.gitops.releases import (
     format_deployment_name,
     identify_git_chart,
     identify_versioned_chart,
-    list_files_matching_glob,
 )
 from chartgen.discovery.gitops.substitution import Variables
 from chartgen.discovery.layers import build_unknown_layer, parse_assignment_layer, read_file_layer
@@ -108,7 +107,9 @@ def _resolve_values_files(repository: Repository, path: YamlCursor, chart: Chart
         )
     else:
         name = repository.resolve(chart, text) if isinstance(chart, str) else None
-    return [*list_files_matching_glob(repository, name)] or [None] if name and is_glob else [name]
+    if name and is_glob:
+        return [*repository.find_glob_matches(name)] or [None]
+    return [name]
 
 
 def _read_parameters(helm: YamlCursor) -> Iterator[Layer]:

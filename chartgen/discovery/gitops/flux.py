@@ -3,6 +3,7 @@
 import hashlib
 import re
 from collections.abc import Iterator
+from pathlib import PurePosixPath
 
 from chartgen.discovery.deployment import Deployment, Discovery, Layer
 from chartgen.discovery.gitops.flux_objects import FluxBuild, FluxObjects, get_generator_file
@@ -58,8 +59,10 @@ class _HelmReleaseReader:
         )
         sources = [(self._find_object(reference), reference) for reference in self._spec.get("valuesFrom").items]
         files = [get_generator_file(source, _get_values_key(reference)) for source, reference in sources if source]
-        files += map(self._find_chart_file, self._list_chart_files())
-        return GitOpsRelease(deployment, self._identify_chart(), self._read_layers, files)
+        chart_files = [*map(self._find_chart_file, self._list_chart_files())]
+        return GitOpsRelease(
+            deployment, self._identify_chart(), self._read_layers, [*files, *chart_files], bool(chart_files)
+        )
 
     def _substitute_variables(self, text: str | None) -> str | None:
         node = self._item.node
@@ -133,8 +136,13 @@ class _HelmReleaseReader:
 
     def _read_layers(self) -> Iterator[Layer]:
         """Yield the layers from the chart's values files, `valuesFrom` and `values`, in that order."""
+        # where a packaged chart and a chart in a Git repository have their defaults
+        defaults = (
+            PurePosixPath("values.yaml"),
+            PurePosixPath(self._chart_spec.get("chart").text or "", "values.yaml"),
+        )
         for file in self._list_chart_files():
-            if (name := self._find_chart_file(file)) or file.text != "values.yaml":
+            if (name := self._find_chart_file(file)) or PurePosixPath(file.text or "") not in defaults:
                 yield read_file_layer(self._repository, name, file.value_span)
         for reference in self._spec.get("valuesFrom").items:
             yield self._read_values_reference(reference)

@@ -8,7 +8,6 @@ from typing import Any
 
 from chartgen.discovery.documents import AssembledDocument
 from chartgen.discovery.gitops.patches import merge_nodes
-from chartgen.discovery.gitops.releases import list_files_matching_glob
 from chartgen.discovery.gitops.substitution import replace_matches
 from chartgen.discovery.gitops.templates import expand_template
 from chartgen.discovery.repository import Repository, get_directory
@@ -50,7 +49,8 @@ class HelmfileState:
     def resolve_files(self, path: YamlCursor) -> list[str | None]:
         """Return the files that a path or glob matches, or `[None]` if the path is remote or unknown."""
         name = self.repository.resolve(self.directory, path.text) if path.text and "::" not in path.text else None
-        return [*list_files_matching_glob(self.repository, name)] or [name] if name and "*" in name else [name]
+        matches = self.repository.find_glob_matches(name) if name and "*" in name else []
+        return [*matches] or [name]
 
     def expand_file(self, name: str, release: Any = None) -> list[Segment]:
         """Return a values file's segments, with `.gotmpl` templates expanded and secret references marked unknown."""

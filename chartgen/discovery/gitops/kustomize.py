@@ -1,6 +1,6 @@
 """Read kustomize's `helmCharts` entries and the deprecated Helm chart inflation generators."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from pathlib import PurePosixPath
 
 from chartgen.discovery.deployment import Deployment, Discovery, Layer
@@ -31,21 +31,50 @@ _DEPRECATED_FIELDS = {
 def read_deployments(repository: Repository) -> Discovery:
     """Return the Consul deployments that `helmCharts` entries and Helm chart generators declare."""
     kustomizations = {get_directory(name): name for name in find_kustomizations(repository)}
+    overlays = _index_overlays(repository, kustomizations.values())
     releases: list[GitOpsRelease] = []
     findings: list[Finding] = []
     for name in kustomizations.values():
         if "helmChart" in (text := repository.read_text(name) or ""):
             node = read_node(repository, name)
             entries = (*node.get("helmCharts").items, *node.get("helmChartInflationGenerator").items)
-            releases += (_read_release(repository, entry, node) for entry in entries)
+            for namespace in _find_namespaces(node, overlays):
+                releases += (_read_release(repository, entry, node, namespace) for entry in entries)
             if not node.document.is_valid and "consul" in text and "{{" not in text:
                 findings += node.document.findings
     generators = ManifestReader(repository, {"HelmChartInflationGenerator": "builtin"})
     for name in generators.find_manifests():
         parents = (kustomizations.get(str(parent)) for parent in PurePosixPath(name).parents)
         node = read_node(repository, next(filter(None, parents), name))
-        releases += (_read_release(repository, item.node, node) for item in generators.read_objects(name))
+        for namespace in _find_namespaces(node, overlays):
+            releases += (
+                _read_release(repository, item.node, node, namespace) for item in generators.read_objects(name)
+            )
     return collect_deployments(repository, releases, [*findings, *generators.findings])
+
+
+def _index_overlays(repository: Repository, names: Iterable[str]) -> dict[str | None, list[YamlCursor]]:
+    """Map each directory to the kustomizations that include it as a resource."""
+    overlays: dict[str | None, list[YamlCursor]] = {}
+    for name in names:
+        node = read_node(repository, name)
+        for path in (*node.get("bases").items, *node.get("resources").items):
+            overlays.setdefault(repository.resolve(get_directory(name), path.text or ""), []).append(node)
+    return overlays
+
+
+def _find_namespaces(kustomization: YamlCursor, overlays: Mapping[str | None, list[YamlCursor]]) -> list[str | None]:
+    """Return a kustomization's namespace or, without one, each namespace that it inherits from an overlay."""
+    namespaces: dict[str | None, None] = {}
+    pending, seen = [kustomization], {kustomization.document.name}
+    for node in pending:
+        parents = overlays.get(get_directory(node.document.name), [])
+        if node.get("namespace").value or not parents:
+            namespaces[node.get("namespace").text] = None
+        else:
+            pending += [parent for parent in parents if parent.document.name not in seen]
+            seen.update(parent.document.name for parent in parents)
+    return [*namespaces] or [None]
 
 
 def _get_field(entry: YamlCursor, name: str) -> YamlCursor:
@@ -53,11 +82,13 @@ def _get_field(entry: YamlCursor, name: str) -> YamlCursor:
     return get_first_nonempty_node(entry.get(name), entry.get(_DEPRECATED_FIELDS[name]))
 
 
-def _read_release(repository: Repository, entry: YamlCursor, kustomization: YamlCursor) -> GitOpsRelease:
+def _read_release(
+    repository: Repository, entry: YamlCursor, kustomization: YamlCursor, default_namespace: str | None
+) -> GitOpsRelease:
     """Return the release for one `helmCharts` entry or generator."""
     directory = get_directory(kustomization.document.name)
     release = entry.get("releaseName").text or (None if entry.get("nameTemplate").is_set else "release-name")
-    namespace = get_first_nonempty_node(_get_field(entry, "namespace"), kustomization.get("namespace")).text
+    namespace = _get_field(entry, "namespace").text or default_namespace
     name = format_deployment_name("helmCharts", _get_field(entry, "name").text)
     files = (_get_field(entry, "valuesFile"), *entry.get("additionalValuesFiles").items)
     return GitOpsRelease(

@@ -28,6 +28,8 @@ class GitOpsRelease(NamedTuple):
     read_layers: Callable[[], Iterable[Layer]]
     # None stands for a file that cannot be resolved
     values_files: Iterable[str | None] = ()
+    # whether the values replace the chart's own values.yaml instead of overriding it
+    replaces_defaults: bool = False
 
 
 def collect_deployments(
@@ -47,10 +49,10 @@ def collect_deployments(
 
 def _build_deployments(repository: Repository, release: GitOpsRelease) -> Iterator[Deployment]:
     """Yield a deployment for each instance of HashiCorp's chart that a release installs."""
-    deployment, chart, read_layers, values_files = release
+    deployment, chart, read_layers, values_files, replaces_defaults = release
     files = deployment.files.union(filter(None, values_files))
     if isinstance(chart, str) and can_contain_consul(repository, chart):
-        for use in find_chart_uses(repository, chart, tuple(read_layers())):
+        for use in find_chart_uses(repository, chart, tuple(read_layers()), replaces_defaults=replaces_defaults):
             yield use.fill_deployment(replace(deployment, files=files))
     elif isinstance(chart, ChartIdentity) and chart.kind in ("official", "uncertain"):
         layers = tuple(read_layers())
@@ -119,15 +121,3 @@ def find_path_from_root(repository: Repository, path: str, referrer: str) -> str
     roots = (repository.root, *map(str, reversed(PurePosixPath(referrer).parents)))
     names = filter(None, (repository.resolve(root, path.lstrip("/")) for root in roots))
     return next((name for name in names if repository.is_file(name) or repository.is_directory(name)), None)
-
-
-def list_files_matching_glob(repository: Repository, pattern: str) -> list[str]:
-    """Return the repository's files that match a glob."""
-    expression = compile_glob(pattern)
-    return [name for name in repository.files if expression.fullmatch(name)]
-
-
-def compile_glob(pattern: str) -> re.Pattern[str]:
-    """Convert a glob to a regular expression. `**` matches across directories; `*` and `?` do not."""
-    wildcards = {"**/": "(?:.*/)?", "**": ".*", "*": "[^/]*", "?": "[^/]"}
-    return re.compile("".join(wildcards.get(part) or re.escape(part) for part in re.split(r"(\*\*/?|[*?])", pattern)))

@@ -1,11 +1,14 @@
 """Template functions for helmfile and Argo CD that tolerate unknown arguments."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import pairwise
 from typing import Any
 
 import yaml
 
+from chartgen.discovery.segments import Segment
 from chartgen.discovery.yaml_nodes import YamlCursor
+from chartgen.findings import Span
 from chartgen.gotemplate.chart_functions import call_chart_function
 from chartgen.gotemplate.errors import HelmExecutionError, NotEvaluableError
 from chartgen.gotemplate.values import format_go_scalar
@@ -16,6 +19,10 @@ UNKNOWN = object()
 _OPTIONAL_VARIABLE = object()
 
 
+class LocatedText(list[Segment]):
+    """A string whose parts are written in different places, such as the result of `toYaml`."""
+
+
 def is_unknown(value: Any) -> bool:
     """Return whether a value itself is unknown. A map or list with unknown items does not count."""
     return (
@@ -24,7 +31,9 @@ def is_unknown(value: Any) -> bool:
 
 
 def unwrap_node(value: Any) -> Any:
-    """Return the plain data of a node. Any other value is returned as it is."""
+    """Return the plain data of a node or a `LocatedText`. Any other value is returned as it is."""
+    if isinstance(value, LocatedText):
+        return "".join(segment.text or "" for segment in value)
     if not isinstance(value, YamlCursor):
         return value
     if isinstance(value.value, Mapping):
@@ -61,9 +70,36 @@ def call_template_function(name: str, arguments: Sequence[Any]) -> Any:
     if any(isinstance(value, YamlCursor) or is_unknown(value) for _, value in tree.walk_tree(plain_arguments)):
         return UNKNOWN
     try:
-        return _call_with_known_arguments(name, plain_arguments)
+        result = _call_with_known_arguments(name, plain_arguments)
     except (HelmExecutionError, NotEvaluableError):
         return UNKNOWN
+    return _restore_locations(name, arguments, result)
+
+
+def _restore_locations(name: str, arguments: Sequence[Any], result: Any) -> Any:
+    """Return the result of `toYaml`, `indent` or `nindent` with its argument's locations, and any other unchanged."""
+    match name, arguments:
+        case "toYaml", [YamlCursor() as node]:
+            marks = [(0, node.value_span), *_iter_yaml_offsets(yaml.compose(result), node), (None, node.span)]
+            return LocatedText(Segment(result[start:end], span) for (start, span), (end, _) in pairwise(marks))
+        case "indent" | "nindent", [int(width), LocatedText() as text]:
+            newline = "\n" + " " * width
+            indented = (part._replace(text=(part.text or "").replace("\n", newline)) for part in text)
+            return LocatedText([Segment(newline if name == "nindent" else newline[1:], text[0].span), *indented])
+    return result
+
+
+def _iter_yaml_offsets(dumped: yaml.Node, node: YamlCursor) -> Iterator[tuple[int, Span]]:
+    """Yield the offset of each key and value in the YAML that was dumped from `node`, and its original location."""
+    yield dumped.start_mark.index, node.value_span
+    if isinstance(dumped, yaml.MappingNode):
+        entries = node.entries
+        for key, value in dumped.value:
+            yield key.start_mark.index, entries[key.value].span
+            yield from _iter_yaml_offsets(value, entries[key.value])
+    elif isinstance(dumped, yaml.SequenceNode):
+        for value, item in zip(dumped.value, node.items, strict=True):
+            yield from _iter_yaml_offsets(value, item)
 
 
 def _call_with_known_arguments(name: str, arguments: Sequence[Any]) -> Any:

@@ -7,6 +7,7 @@ from typing import Any
 from chartgen.discovery.gitops.substitution import replace_matches
 from chartgen.discovery.gitops.template_functions import (
     UNKNOWN,
+    LocatedText,
     call_template_function,
     get_field,
     is_unknown,
@@ -66,6 +67,8 @@ class _TemplateExpander:
             self._variables[node.pipeline.variables[0]] = value
         elif isinstance(value, YamlCursor) and value.text is not None:
             yield value.segment
+        elif isinstance(value, LocatedText):
+            yield from value
         elif isinstance(value, (str, int, float)):
             yield Segment(format_go_scalar(value), span)
         else:

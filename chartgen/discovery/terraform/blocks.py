@@ -7,7 +7,7 @@ from typing import NamedTuple
 from chartgen.discovery.terraform.expressions import evaluate_expression
 from chartgen.discovery.terraform.scope import Scope
 from chartgen.discovery.terraform.syntax import Block, HclNode
-from chartgen.discovery.terraform.value import Entry, NotKnownError, SetItems, Value, make_object, make_unknown
+from chartgen.discovery.terraform.value import Entry, NotKnownError, Opaque, SetItems, Value, make_object, make_unknown
 
 # a block with more instances is treated as if their number were unknown
 MAX_INSTANCES = 500
@@ -69,6 +69,9 @@ def _expand_for_each(expression: HclNode, iterator: str, scope: Scope) -> list[B
         _enforce_instance_limit(len(entries))
     except NotKnownError as error:
         unknown = make_unknown(str(error), expression.location)
+        if isinstance(collection.data, Opaque) and 0 < len(items := collection.data.items) <= MAX_INSTANCES:
+            # a partly known list, such as `concat(local.defaults, var.extra)`, which only `dynamic` accepts
+            return [BlockInstance(bind_entry(Entry(unknown, item)), reason=item.reason) for item in items]
         return [BlockInstance(bind_entry(Entry(unknown, unknown)), reason=str(error))]
     is_keyed = isinstance(collection.data, dict | SetItems)
     keys = [entry.key.as_plain() if is_keyed else None for entry in entries]

@@ -4,6 +4,7 @@ import inspect
 import math
 import operator
 from collections.abc import Callable, Iterator, Sequence
+from types import NoneType
 
 from chartgen.discovery.terraform.scope import Function, Scope
 from chartgen.discovery.terraform.syntax import HclNode
@@ -109,12 +110,19 @@ def _evaluate_binary(node: HclNode, scope: Scope) -> Value:
         is_decided = left.data is deciding or right.data is deciding or deciding in (left.as_bool(), right.as_bool())
         return Value(is_decided == deciding, node.location)
     if symbol in ("==", "!="):
-        return Value((left.as_plain() == right.as_plain()) == (symbol == "=="), node.location)
+        return Value(_is_equal(left, right) == (symbol == "=="), node.location)
     if symbol in _COMPARISONS:
         return Value(_COMPARISONS[symbol](left.as_number(), right.as_number()), node.location)
     if symbol in ("/", "%") and right.as_number() == 0:
         raise NotKnownError("the expression divides by zero")
     return Value(normalize_number(_ARITHMETIC[symbol](left.as_number(), right.as_number())), node.location)
+
+
+def _is_equal(left: Value, right: Value) -> bool:
+    """Compare two values. A collection is not null even if it has unknown items."""
+    if {type(left.data), type(right.data)} in ({list, NoneType}, {dict, NoneType}):
+        return False
+    return left.as_plain() == right.as_plain()
 
 
 def _evaluate_conditional(node: HclNode, scope: Scope) -> Value:

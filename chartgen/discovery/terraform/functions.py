@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Callable, Iterator
+from dataclasses import replace
 
 from chartgen.discovery.terraform import encoding
 from chartgen.discovery.terraform.scope import Function
@@ -65,6 +66,15 @@ def _call_concat(call: Location, *lists: Value) -> Value:
     items = [item for value in lists for item in value.as_partial_list()]
     reason = next((value.reason for value in lists if value.reason), "")
     return Value(Opaque(reason, items=tuple(items)) if reason else items, call)
+
+
+def _call_distinct(call: Location, values: Value) -> Value:
+    """Evaluate `distinct()`. If an item is unknown, so is the number of items, and all of them are kept."""
+    items = values.as_list()
+    try:
+        return Value([*{repr(item.as_plain()): item for item in items}.values()], call)
+    except NotKnownError as error:
+        return Value(replace(error.opaque, items=tuple(items)), call)
 
 
 def _call_flatten(call: Location, values: Value) -> Value:
@@ -201,7 +211,7 @@ FUNCTIONS: dict[str, Function] = {
     "compact": _call_compact,
     "concat": _call_concat,
     "contains": lambda call, values, item: Value(item.as_plain() in map(Value.as_plain, values.as_list()), call),
-    "distinct": lambda call, values: Value([*{repr(v.as_plain()): v for v in values.as_list()}.values()], call),
+    "distinct": _call_distinct,
     "element": _call_element,
     "flatten": _call_flatten,
     "keys": lambda call, value: Value([entry.key for entry in value.as_entries()], call),
@@ -211,6 +221,7 @@ FUNCTIONS: dict[str, Function] = {
     "merge": _call_merge,
     "min": lambda _, first, *others: min((first, *others), key=Value.as_number),
     "one": _call_one,
+    "sort": lambda call, values: Value(sorted(values.as_list(), key=Value.as_string), call),
     "values": lambda call, value: Value([entry.value for entry in value.as_entries()], call),
     "zipmap": _call_zipmap,
     # strings

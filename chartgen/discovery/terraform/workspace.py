@@ -1,5 +1,7 @@
 """One run of Terraform in a root module: its working directory, variables files, and functions that read files."""
 
+import posixpath
+import re
 from collections.abc import Callable, Hashable
 from dataclasses import dataclass, field
 from functools import cached_property
@@ -13,7 +15,7 @@ from chartgen.discovery.terraform.scope import EvaluationBudget, Function, Scope
 from chartgen.discovery.terraform.syntax import HclSyntaxError, parse_template
 from chartgen.discovery.terraform.templates import render_template_file
 from chartgen.discovery.terraform.text import Location, RedactedTextFile
-from chartgen.discovery.terraform.value import NotKnownError, Value, find_whole_file, make_string
+from chartgen.discovery.terraform.value import NotKnownError, Value, find_whole_file, make_set, make_string
 
 
 @dataclass
@@ -42,7 +44,9 @@ class Workspace:
             "abspath": self._call_abspath,
             "file": self.read_file,
             "fileexists": self._call_fileexists,
+            "fileset": self._call_fileset,
             "templatefile": lambda call, path, names: self.render_template(self.read_file(call, path), names),
+            "templatestring": lambda _, template, names: self.render_template(template, names),
         }
         # the scope of an expression that cannot refer to a module's names
         self.scope = Scope(_reject_name, functions, self.budget)
@@ -129,6 +133,16 @@ class Workspace:
             self._optional_files.add(name)
             raise NotKnownError(f"{name} is not in the repository, but may exist when Terraform runs")
         return Value(True, call)
+
+    def _call_fileset(self, call: Location, path: Value, pattern: Value) -> Value:
+        """Evaluate `fileset(path, pattern)`. Raise `NotKnownError` if nothing matches, as for `fileexists`."""
+        directory, repository = self._resolve_path(path), self.configuration.repository
+        if re.search(r"[\[{\\]", pattern.as_string()):
+            raise NotKnownError("chartgen does not evaluate this fileset() pattern")
+        names = repository.find_glob_matches(repository.normalize(Path(directory, pattern.as_string())))
+        if not names:
+            raise NotKnownError(f"no file in the repository matches {pattern.as_string()}")
+        return make_set((make_string(posixpath.relpath(name, directory), call) for name in names), call)
 
     def _call_abspath(self, _call: Location, path: Value) -> Value:
         return make_string(Path(self._resolve_path(path)).absolute().as_posix(), path.location)

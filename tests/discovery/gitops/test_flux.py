@@ -4,6 +4,7 @@ import pytest
 
 from tests.support.gitops import (
     HASHICORP,
+    VENDORED_CHART,
     discover,
     discover_one,
     list_unknown,
@@ -176,3 +177,36 @@ def test_kustomizations_that_include_each_other_are_read_once() -> None:
 def test_invalid_release_is_reported() -> None:
     (finding,) = discover({"release.yaml": RELEASE + "  values: [\n"}).findings
     assert finding.spans[0].source == "release.yaml"
+
+
+def format_git_release(values_files: str, url: str = "https://example.com/infra") -> str:
+    return f"""
+        apiVersion: source.toolkit.fluxcd.io/v1
+        kind: GitRepository
+        metadata: {{name: git}}
+        spec: {{url: "{url}"}}
+        ---
+        apiVersion: helm.toolkit.fluxcd.io/v2
+        kind: HelmRelease
+        metadata: {{name: mesh}}
+        spec:
+          chart:
+            spec:
+              chart: ./charts/consul
+              sourceRef: {{kind: GitRepository, name: git}}
+              valuesFiles: [{values_files}]
+    """
+
+
+@pytest.mark.parametrize(
+    ("values_files", "expected"),
+    [("", {"a": 1}), ("prod.yaml", {"b": 2}), ("./charts/consul/values.yaml, prod.yaml", {"a": 1, "b": 2})],
+)
+def test_values_files_replace_the_values_of_the_chart(values_files: str, expected: dict[str, int]) -> None:
+    files = {"charts/consul/Chart.yaml": VENDORED_CHART, "charts/consul/values.yaml": "a: 1", "prod.yaml": "b: 2"}
+    assert merge_values(discover_one(files | {"release.yaml": format_git_release(values_files)})) == expected
+
+
+def test_defaults_of_a_remote_chart_are_not_an_unknown_source() -> None:
+    release = format_git_release("charts/consul/values.yaml", "https://github.com/hashicorp/consul-k8s")
+    assert list_unknown(discover_one({"release.yaml": release})) == set()

@@ -99,3 +99,19 @@ def test_source_that_cannot_be_read_may_set_any_key(fields: str) -> None:
 
 def test_release_under_an_unknown_condition_is_checked() -> None:
     assert discover_one({"helmfile.yaml": '{{ if env "MESH" }}\n' + RELEASE + "{{ end }}"}).release == "mesh"
+
+
+@pytest.mark.parametrize("action", ["  {{- .Values.ui | toYaml | nindent 2 }}", "{{ indent 2 (toYaml .Values.ui) }}"])
+def test_output_of_to_yaml_is_located_in_the_environment_file(action: str) -> None:
+    files = {
+        "helmfile.yaml": "environments: {default: {values: [env.yaml]}}\n---\n"
+        "releases: [{name: mesh, chart: hashicorp/consul, values: [values.yaml.gotmpl]}]",
+        "env.yaml": "ui:\n  service:\n    type: NodePort\n  hosts: [a, {1: 1}]\n  enabled: true\n",
+        "values.yaml.gotmpl": f"ui:\n{action}\n",
+    }
+    deployment = discover_one(files)
+    assert merge_values(deployment) == {
+        "ui": {"service": {"type": "NodePort"}, "hosts": ["a", {"1": 1}], "enabled": True}
+    }
+    assert locate_value(deployment, "ui", "service", "type") == ("env.yaml", 3)
+    assert locate_value(deployment, "ui", "enabled") == ("env.yaml", 5)

@@ -33,3 +33,14 @@ def test_deprecated_generator_is_read(files: dict[str, str]) -> None:
 def test_other_charts_values_are_foreign() -> None:
     found = discover({"kustomization.yaml": f"helmCharts: [{{name: vault, repo: '{HASHICORP}', valuesFile: a.yaml}}]"})
     assert (found.deployments, found.foreign_files) == ((), {"a.yaml"})
+
+
+@pytest.mark.parametrize(("own", "expected"), [("", ["eu", "us"]), ("namespace: infra", ["infra"])])
+def test_chart_without_a_namespace_inherits_those_of_its_overlays(own: str, expected: list[str]) -> None:
+    files = {
+        "base/kustomization.yaml": f"helmCharts: [{{name: consul, repo: '{HASHICORP}'}}]\n{own}",
+        "shared/kustomization.yaml": "resources: [../base, .]",
+        "eu/kustomization.yaml": "namespace: eu\nresources: [../shared]",
+        "us/kustomization.yaml": "namespace: us\nbases: [../base/]",
+    }
+    assert sorted(deployment.namespace for deployment in discover(files).deployments) == expected

@@ -28,6 +28,7 @@ variable "sizes" {
 }
 """,
     "list.tftpl": "é: 1\n%{ for key, item in items ~}\n  ${key}: ${item}\n%{~ endfor }\n$${kept} %%{kept} \\n",
+    "a/b.yaml": "n: ${n}",
     "data.yaml": "a: {b: [1, true, x]}\n",
 }
 KNOWN: dict[str, Any] = {
@@ -71,6 +72,11 @@ KNOWN: dict[str, Any] = {
     '[format("%s-%d%%", "a", 1), replace("a.b.c", ".", "\\\\."), indent(2, "a\\nb")]': ["a-1%", "a\\.b\\.c", "a\n  b"],
     '[trimspace(" a \\n"), chomp("a\\n\\n"), trimprefix("v1", "v"), trimsuffix("a/", "/")]': ["a", "a", "1", "a"],
     '[tostring(1), tonumber("1"), tobool("true"), tostring(null)]': ["1", 1, True, None],
+    '[sort(["b", "10", "9"]), tolist(fileset(path.module, "**/*.yaml"))]': [
+        ["10", "9", "b"],
+        ["a/b.yaml", "data.yaml"],
+    ],
+    '[for name in fileset("a", "*") : templatestring(file("a/${name}"), { n = 1 })]': ["n: 1"],
 }
 UNKNOWN = [
     "var.undeclared",
@@ -84,6 +90,10 @@ UNKNOWN = [
     'format("%05d", 1)',
     'file("../outside.yaml")',
     'fileexists("generated.yaml")',
+    'fileset(".", "generated/*")',
+    'fileset(".", "*.{yaml,yml}")',
+    'fileset(".", "../*.yaml")',
+    "length(distinct([1, var.undeclared]))",
     'templatefile("recursive.tftpl", {})',
     "lower()",
     "1 / 0",

@@ -64,3 +64,19 @@ def test_sensitive_value_never_leaves_the_reader(body: str) -> None:
     deployment = read_deployment({"main.tf": main, "terraform.tfvars": 'secrets = { a = "hunter2" }'})
     assert list_unknown_paths(deployment) == ["a"]
     assert "hunter2" not in repr(deployment)
+
+
+@pytest.mark.parametrize(
+    ("collection", "unknown"),
+    [
+        ("local.items != null ? distinct(local.items) : []", ["b"]),
+        ("concat(var.unknown, local.items)", ["*", "b"]),
+    ],
+)
+def test_dynamic_block_keeps_the_known_items_of_a_list(collection: str, unknown: list[str]) -> None:
+    items = 'locals {\nitems = [{ name = "a", value = 1 }, { name = "b", value = var.unknown }]\n}\n'
+    body = (
+        f'dynamic "set" {{\nfor_each = {collection}\ncontent {{\nname = set.value.name\nvalue = set.value.value\n}}\n}}'
+    )
+    deployment = read_deployment({"main.tf": items + make_release(body)})
+    assert (merge_values(deployment), list_unknown_paths(deployment)) == ({"a": 1}, unknown)
