@@ -56,10 +56,11 @@ FileRechecker: TypeAlias = Callable[[str, str], Sequence[Finding] | None]
 # what `migrate` reports about the upgrade; these findings have no location
 _UPGRADE_ADVICE = ("default-changed", "upgrade-step")
 
-_FILES_ARGUMENT = click.argument(
-    "files", nargs=-1, required=True, metavar="FILE...", type=click.Path(exists=True, allow_dash=True)
-)
-_DIFF_OPTION = click.option("--diff", "only_diff", is_flag=True, help="Print a diff instead of writing the file.")
+_FILES_ARGUMENT = click.argument("files", nargs=-1, metavar="[FILE]...", type=click.Path(exists=True, allow_dash=True))
+_DIFF_OPTION = click.option(
+    "--diff", "only_diff", is_flag=True,
+    help="Print a diff instead of writing the file. Without FILE, search the current directory.",
+)  # fmt: skip
 _VALUES_OPTION = click.option(
     "-f", "--values", "others", multiple=True, metavar="FILE", type=click.Path(), callback=split_at_commas,
     help="Another values file of the same release. An obsolete value is removed only if no file enables its component.",
@@ -127,6 +128,7 @@ def fix(
       chartgen fix .
       chartgen fix --unsafe-fixes values.yaml
     """
+    files = _require_files(files, others, only_diff=only_diff)
     search = _find_deployments_using_files(files)
     paths = _find_editable_files(
         files, search, output, skip_others=skip_others, only_diff=only_diff, edits_deployments=True
@@ -182,6 +184,7 @@ def migrate(
       chartgen migrate --from 0.49.8 values.yaml
       chartgen migrate --from 1.4.10 -f base.yaml production.yaml
     """
+    files = _require_files(files, others, only_diff=only_diff)
     search = _find_deployments_using_files(files)
     paths = _find_editable_files(
         files, search, output, skip_others=skip_others, only_diff=only_diff and not search.deployments
@@ -240,6 +243,7 @@ def tidy(
       chartgen tidy --from 2.0.3 --sort values.yaml
       chartgen tidy -f base.yaml production.yaml
     """
+    files = _require_files(files, below, only_diff=only_diff)
     sources = load_values_files(below)
     search = _find_deployments_using_files(files)
     paths = _find_editable_files(files, search, output, skip_others=skip_others, only_diff=only_diff)
@@ -313,10 +317,16 @@ def _fix_in_context(
         return fix_text(text, file, others=others, since=since, set_elsewhere=overrides, releases=releases)
 
 
-def _find_deployments_using_files(files: Sequence[str]) -> DeploymentSearch:
-    """Find the deployments that use `files`. Raise UsageError if `-` is combined with other files."""
+def _require_files(files: Sequence[str], others: Sequence[str], *, only_diff: bool) -> Sequence[str]:
+    """Return the paths to edit, or raise UsageError. Only a preview defaults to the current directory."""
     if "-" in files and len(files) > 1:
         raise click.UsageError("- (standard input) cannot be combined with other files.")
+    if not files and (others or not only_diff):
+        raise click.UsageError("Specify the values file to edit, a directory, or - for standard input.")
+    return files or (".",)
+
+
+def _find_deployments_using_files(files: Sequence[str]) -> DeploymentSearch:
     paths = [Path(file) for file in files if file != "-" and not is_pipe(file)]
     return find_deployments([str(path) for path in paths if path.is_dir() or is_project_directory(path.parent)])
 

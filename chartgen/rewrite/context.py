@@ -12,7 +12,7 @@ from chartgen.discovery import classify, parent_values
 from chartgen.discovery.deployment import Deployment
 from chartgen.discovery.walk import find_git_root, is_project_directory, walk_files
 from chartgen.findings import KeyPath, Rejected
-from chartgen.project import BuildFile
+from chartgen.project import FILE, BuildFile, load_build_file
 from chartgen.project.file_source import DiskFiles, ValuesFiles
 from chartgen.project.file_users import FileUser, FileUserFinder
 from chartgen.project.targets import TargetFinder
@@ -55,7 +55,9 @@ class EditContext:
     ) -> None:
         self._find_script_version = find_script_version
         self._since, self._deployments = since, deployments
-        self._others, self._finder, self._charts = others, TargetFinder(build_file), FileUserFinder()
+        self._others, self._charts = others, FileUserFinder()
+        # by the real path of the directory of their chartgen.yaml
+        self._finders = {os.path.realpath("."): TargetFinder(build_file)}
         self._values_files: dict[str, ValuesFiles] = {}
         self._neighbors = _read_consul_values(_list_neighbors(paths))
         self._undeclared = [path for path in paths if search_repository and not self.has_known_layers(path)]
@@ -138,8 +140,8 @@ class EditContext:
             for deployment, index in self._find_deployment_layers(file)
         ]
         for chart in self._charts.find_users(file):
-            finder = self._finder if _is_same_file(chart.root, ".") else TargetFinder(root=chart.root)
-            candidates = (chart.build.configured_target, *finder.add_previous_version(chart.build).candidates)
+            previous = self._get_finder(chart.root).add_previous_version(chart.build)
+            candidates = (chart.build.configured_target, *previous.candidates)
             below, above = (loaded.sources for loaded in self._load_chart_layers(chart, file))
             releases.append(ReleaseContext(below, above, since=since, options=Options(candidates=candidates)))
         real_path = os.path.realpath(file)
@@ -153,8 +155,15 @@ class EditContext:
         return consul_versions.use_consul_version(target.consul) if is_configured else nullcontext()
 
     def _build_options(self, file: str) -> Options:
+        """Return options with the target from the nearest `chartgen.yaml` that lists a file, or else the current one."""
         files = [*(other for other in self._others if not _is_same_file(other, file)), file]
-        return Options(candidates=tuple(self._finder.inspect_files(files)))
+        root = next((chart.root for chart in self._charts.find_users(file)), ".")
+        return Options(candidates=tuple(self._get_finder(root).inspect_files(files)))
+
+    def _get_finder(self, root: str) -> TargetFinder:
+        if (path := os.path.realpath(root)) not in self._finders:
+            self._finders[path] = TargetFinder(load_build_file(str(Path(path, FILE))), path)
+        return self._finders[path]
 
     @cached_property
     def _changed_defaults(self) -> dict[str, frozenset[KeyPath]]:

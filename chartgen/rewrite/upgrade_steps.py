@@ -43,10 +43,11 @@ def report_required_chart(
 def describe_upgrade_steps(user: Mapping[str, Any], since: str) -> Iterator[Finding]:
     """Yield notes on what changes at each step of the upgrade path from chart version `since`.
 
-    `user` holds the values before their conversion.
+    `user` holds the values before their conversion. The path ends at the target's Consul version, if the user set one.
     """
     image = tree.get_value(user, ("server", "image")) or tree.get_value(user, ("global", "image"))
-    path = upgrades.find_upgrade_path(since, enterprise=image_versions.is_enterprise_image(str(image)))
+    target = consul_versions.get_current_version().name if consul_versions.is_version_explicit() else None
+    path = upgrades.find_upgrade_path(since, enterprise=image_versions.is_enterprise_image(str(image)), consul=target)
     for number, (old, new) in enumerate(pairwise([since, *path]), 1):
         step = f"step {number} of {len(path)} (chart {old} → {new})"
         changes = [*_iter_key_changes(user, old, new), *((text, "") for text in _iter_default_changes(user, old, new))]

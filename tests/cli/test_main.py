@@ -96,7 +96,7 @@ def test_explain_describes_a_value() -> None:
         (["build", "--name", "Consul"], "lowercase letters"),
         (["check"], "Specify a values file"),
         (["check", "--format", "xml", "x.yaml"], "'sarif'"),
-        (["fix"], "Missing argument 'FILE...'"),
+        (["fix"], "Specify the values file to edit"),
         (["fix", "-", "tests"], "- (standard input) cannot be combined"),
     ],
     ids=" ".join,

@@ -1,5 +1,6 @@
 """Editing one layer keeps the values that override another layer."""
 
+import re
 from pathlib import Path
 
 import pytest
@@ -42,3 +43,21 @@ def test_tidy_removes_nothing_above_an_unreadable_layer(
     monkeypatch.chdir(tmp_path)
     run_chartgen("tidy", "prod/values.yaml")
     assert overlay.read_text() == f"{OVERRIDE}  domain: consul\n"
+
+
+@pytest.mark.parametrize("command", ["fix", "tidy", "migrate"])
+def test_file_is_checked_for_the_target_of_a_nested_build_file(overlay: Path, tmp_path: Path, command: str) -> None:
+    overlay.with_name("chartgen.yaml").write_text("charts: [{name: prod, values: [values.yaml], consul: '1.21'}]")
+    findings = [
+        re.findall(r"(?m)^(?:error|warning)\[.*", result.stdout + result.stderr)
+        for result in (run_chartgen("check", cwd=overlay.parent), run_chartgen(command, "--diff", "prod", cwd=tmp_path))
+    ]
+    assert "consul:1.21" in str(findings[0])
+    assert findings[1] == findings[0]
+
+
+@pytest.mark.parametrize("command", ["fix", "tidy", "migrate"])
+def test_only_a_preview_defaults_to_the_current_directory(overlay: Path, tmp_path: Path, command: str) -> None:
+    assert run_chartgen(command, "--diff", cwd=tmp_path) == run_chartgen(command, "--diff", ".", cwd=tmp_path)
+    assert run_chartgen(command, cwd=tmp_path).returncode == 2
+    assert run_chartgen(command, "--diff", "-f", "prod/values.yaml", cwd=tmp_path).returncode == 2

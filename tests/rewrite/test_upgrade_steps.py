@@ -4,6 +4,7 @@ import pytest
 
 from chartgen.cli import commands
 from chartgen.rewrite.upgrade_steps import describe_upgrade_steps
+from chartgen.schema import consul_versions
 
 
 def test_each_change_is_listed_at_its_step() -> None:
@@ -26,3 +27,10 @@ def test_changed_defaults_are_reported_for_a_parent_chart(tmp_path, capsys, pare
     file.write_text(f"{parent_values}consul:\n  connectInject:\n    enabled: true\n")
     commands.run_command(["migrate", "--from", "0.49.8", str(file)])
     assert "the default of server.replicas has changed since chart 0.49.8" in "".join(capsys.readouterr())
+
+
+@pytest.mark.parametrize(("since", "expected"), [("1.6.3", ["1.8"]), ("1.8.3", ["1.8"]), ("2.0.3", [])])
+def test_steps_end_at_the_consul_version_of_the_target(since: str, expected: list[str]) -> None:
+    with consul_versions.use_consul_version("1.21"):
+        steps = {finding.message.partition("→ ")[2][:3] for finding in describe_upgrade_steps({}, since)}
+    assert sorted(steps) == expected

@@ -19,9 +19,14 @@ from chartgen.values import tree
 _CONTROL_PLANE, _DATAPLANE = "global.imageK8S", "global.imageConsulDataplane"
 
 
-def find_upgrade_path(version: str, *, enterprise: bool = False) -> list[str]:
-    """Return the chart versions to install, in order, to upgrade from `version` to the newest chart version."""
+def find_upgrade_path(version: str, *, enterprise: bool = False, consul: str | None = None) -> list[str]:
+    """Return the chart versions to install, in order, to upgrade from `version` to the newest chart version.
+
+    With `consul`, the path ends at the newest chart for that Consul version.
+    """
     versions = chart_versions.list_chart_versions()
+    if consul is not None:
+        versions = [other for other in versions if _get_consul_minor(other) <= parse_version_number(consul)[:2]]
     later = [other for other in versions if parse_version_number(other) > parse_version_number(version)]
     newest_by_consul = {_get_consul_minor(other): other for other in later}
     stops = upgrade_path.plan_upgrade_path(
