@@ -264,14 +264,21 @@ def _build_charts(
     chosen_charts = resolve_charts(build_file, choice, output)
     if extra.check:
         return charts.report_staleness(chosen_charts, output, fail_on)
-    index_file = Path(requested.output) / index.FILE
-    if choice.shard is not None and not chosen_charts.builds and not index_file.exists():
+    if choice.shard is not None and not chosen_charts.builds:
         # `index merge` reads the directory of every shard, even one without charts
-        index_file.parent.mkdir(parents=True, exist_ok=True)
-        write_file(index_file, index.Index().format_yaml().encode())
+        all_builds = resolve_charts(build_file, ChartSelection(), output).builds
+        for directory in {build.output for build in all_builds} or {requested.output}:
+            _create_empty_index(Path(directory))
     return charts.build_and_report_charts(
         chosen_charts, output, fail_on, extra.bump, extra.scheduler, plain_http=extra.plain_http
     )
+
+
+def _create_empty_index(directory: Path) -> None:
+    """Write an index without charts to a directory, unless it has an index."""
+    if not (directory / index.FILE).exists():
+        directory.mkdir(parents=True, exist_ok=True)
+        write_file(directory / index.FILE, index.Index().format_yaml().encode())
 
 
 def _compile_chart(build: Build, inputs: ValuesArguments, transforms: Transforms | None, selection: Selection) -> Chart:

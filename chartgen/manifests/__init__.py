@@ -22,7 +22,8 @@ def check_rendered_objects(
     patch removed to the location of that patch. With `schemas`, also validate against the strict schemas of the
     Kubernetes `version` (default: the newest).
     """
-    if api_validation.has_malformed_object(rendered.documents, version):
+    from_templates = (document for document in rendered.documents if not document.field_spans)
+    if api_validation.has_malformed_object(from_templates, version):
         # the other checks rely on the types of fields
         return api_validation.check_api_constraints(rendered.documents, merged, version)
     broken = api_validation.find_invalid_extra_manifests(rendered.documents, version)

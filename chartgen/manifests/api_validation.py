@@ -124,14 +124,12 @@ def find_invalid_extra_manifests(documents: Iterable[Document], version: tuple[i
 
 
 def has_malformed_object(documents: Iterable[Document], version: tuple[int, int] | None) -> bool:
-    """Return whether a rendered object has a field of the wrong type or lacks a required field.
-
-    CRDs and extra manifests are not checked.
-    """
-    rendered = (document for document in documents if not document.text and not document.field_spans)
+    """Return whether an object has a field of the wrong type or lacks a required field."""
     return any(
         finding.is_malformed
-        for document in rendered
+        for document in documents
+        # pre-rendered documents are CRDs
+        if not document.text
         for finding in _validate_document(document, version).field_findings
     )
 

@@ -29,9 +29,9 @@ _BASELINE_SYSCTLS = frozenset((
 ))  # fmt: skip
 _BASELINE_SELINUX_TYPES = ("", "container_t", "container_init_t", "container_kvm_t", "container_engine_t")
 _RESTRICTED = (pods.KEY, pods.RESTRICTED)
-_ALLOWED_VOLUME_TYPES = frozenset(
-    ("configMap", "csi", "downwardAPI", "emptyDir", "ephemeral", "persistentVolumeClaim", "projected", "secret")
-)
+_ALLOWED_VOLUME_TYPES = frozenset((
+    "configMap", "csi", "downwardAPI", "emptyDir", "ephemeral", "image", "persistentVolumeClaim", "projected", "secret",
+))  # fmt: skip
 _CONTAINERS = ("initContainers", "containers", "ephemeralContainers")
 # hints for workloads that a security context cannot make compliant
 _HINTS = {
@@ -45,15 +45,18 @@ def check_pod_security(documents: Iterable[Document], merged: MergedValues) -> I
     if not tree.get_value(merged.user, _RESTRICTED):
         return
     for document in documents:
-        if problems := [*find_pod_security_violations(get_pod_spec(document.head))]:
+        spec = get_pod_spec(document.head)
+        violations = [*find_pod_security_violations(spec)]
+        # `restricted` includes `baseline`
+        if problems := violations or [*find_baseline_violations(spec)]:
             spans = values.find_value_spans(_RESTRICTED, merged.sources)
             if document.field_spans:
                 name, spans = mask_placeholders(document.name), origin.locate_string(document, document.kind)
                 hint = "set securityContext in this manifest; pods.restricted does not change extra manifests"
             else:
                 name, workload = document.template.removesuffix(".yaml"), pods.get_workload_name(document)
-                default_hint = f"set pods.{workload}.containerSecurityContext, or use a less restricted namespace"
-                hint = _HINTS.get(workload, default_hint)
+                action = f"set pods.{workload}.containerSecurityContext" if violations else "remove the option"
+                hint = _HINTS.get(workload, f"{action}, or use a less restricted namespace")
             message = f"{document.kind} {name} violates the restricted Pod Security Standard: {'; '.join(problems)}"
             yield Finding("pod-not-restricted", message, path=_RESTRICTED, spans=spans, hint=hint)
 
@@ -99,7 +102,7 @@ def _find_unsafe_options(context: Mapping[str, Any]) -> Iterator[str]:
 
 
 def find_pod_security_violations(spec: Mapping[str, Any]) -> Iterator[str]:
-    """Describe each way in which a PodSpec violates the `restricted` Pod Security Standard."""
+    """Describe each way in which a PodSpec violates `restricted`, except for some rules that `baseline` has too."""
     if any(spec.get(name) for name in ("hostNetwork", "hostPID", "hostIPC")):
         yield "the pod uses hostNetwork, hostPID or hostIPC"
     if any(set(volume) - {"name"} - _ALLOWED_VOLUME_TYPES for _, volume in iter_list_items(spec, "volumes")):

@@ -234,12 +234,12 @@ def _check_resources_of_bundled_crds(documents: Sequence[Document]) -> Iterator[
         if not is_custom or (document.head["metadata"].get("annotations") or {}).get("helm.sh/hook"):
             continue
         group = str(document.head["apiVersion"]).partition("/")[0]
-        crd_specs = (
-            other.data["spec"]
+        bundled_kinds = (
+            tree.get_value(other.data, ("spec", "names", "kind"))
             for other in documents
             if other.kind == "CustomResourceDefinition" and other.name.endswith(f".{group}")
         )
-        if any(document.kind == spec["names"]["kind"] for spec in crd_specs):
+        if document.kind in bundled_kinds:
             name = f"{document.kind} {mask_placeholders(document.name)}"
             message = f"Helm cannot install {name} because its CRD is in the same chart"
             yield Finding("object-before-definition", message, spans=origin.locate_string(document, document.kind))

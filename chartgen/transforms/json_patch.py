@@ -75,8 +75,9 @@ def _resolve_existing_path(data: Any, pointer: str) -> KeyPath:
 def _find_changed_path(data: Any, pointer: str) -> KeyPath:
     """Return the path that an operation changed, or the path of the whole list if list items may have shifted."""
     path = _resolve_existing_path(data, pointer)
-    if pointer.endswith("/-"):
-        return (*path, len(tree.get_value(data, path)) - 1)
+    # in a map, `-` is an ordinary key
+    if pointer.endswith("/-") and isinstance(items := tree.get_value(data, path), list) and path[-1:] != ("-",):
+        return (*path, len(items) - 1)
     return path[:-1] if path and isinstance(path[-1], int) else path
 
 

@@ -173,6 +173,8 @@ def _validate_operations(parsed: Source, path: KeyPath, operations: list[Any]) -
                 if not isinstance(operation.get(key), str):
                     raise jsonpatch.InvalidJsonPatch(f"`{key}` must be a string")
                 jsonpointer.JsonPointer(operation[key])
+            if operation["op"] in ("add", "replace", "test") and "value" not in operation:
+                raise jsonpatch.InvalidJsonPatch(f"{operation['op']} requires `value`")
         except (jsonpatch.JsonPatchException, jsonpointer.JsonPointerException) as error:
             yield create_input_error(
                 parsed,

@@ -14,6 +14,7 @@ from typing import Any, NamedTuple
 
 from chartgen.findings import Finding, KeyPath, Rejected
 from chartgen.kubernetes import merge_keys
+from chartgen.kubernetes.formats import has_placeholder
 from chartgen.kubernetes.pod_template import find_pod_template_path
 from chartgen.render.document import ChangedField, Document, drop_nulls
 from chartgen.schema import suggest
@@ -281,7 +282,8 @@ def _update_pod_checksums(document: Document, patched: Sequence[tuple[str, str]]
     mounted = "".join(digest for name, digest in patched if json.dumps(name) in text)
     annotations_path = (*template, "metadata", "annotations")
     annotations = tree.get_value(document.head, annotations_path)
-    if not mounted or not annotations:
+    # a patch may have given the annotations a wrong type, which the manifest checks report
+    if not mounted or not annotations or not (isinstance(annotations, dict) or has_placeholder(annotations)):
         return document
     salted = _salt_checksums(annotations, mounted)
     return (

@@ -24,6 +24,8 @@ _ACTION = r"\{\{.*?\}\}|\{%.*?%\}|\{#.*?#\}|[%$]\{.*?\}"
 _STATEMENT = r"\s*(?:%\s*(?:if|elif|else|endif|for|endfor|while|endwhile)\b|<%.*%>\s*$)"
 # actions with these are for Helm, not for another tool
 _HELM_OBJECTS = r"\.(Release|Chart|Capabilities|Template)\b"
+# a text that begins with a directive, such as `%YAML 1.1`
+_DIRECTIVE_FIRST = r"(?:\s|#.*\n)*%"
 _MISSING_COLON = "could not find expected ':'"
 
 
@@ -39,6 +41,9 @@ def diagnose_syntax_error(text: YamlText, error: Any) -> list[Finding]:
         return [report_too_deep(span)]
     if findings := detect_non_values_file(text) or detect_unrendered_template(text) or _detect_pasted_text(text):
         return findings
+    if "<document start>" in problem and re.match(_DIRECTIVE_FIRST, text.text) and "\n---" not in text.text:
+        hint = "remove the line that starts with %, or add a line with --- after it"
+        return [Finding("yaml-syntax", "invalid YAML: a directive must be followed by ---", spans=(span,), hint=hint)]
     if "<document start>" in problem:
         return _check_first_key_indent(text, span) or [
             Finding("several-documents", "unexpected content after the end of the document", spans=(span,))
@@ -91,11 +96,12 @@ def _detect_pasted_text(text: YamlText) -> list[Finding]:
 
 def _check_first_key_indent(text: YamlText, span: Span) -> list[Finding]:
     """Return an error if the file's first key is indented more than the line at `span`, which ends the document."""
-    number, first = next(
+    content = (
         (number, line)
         for number, line in enumerate(text.lines, 1)
         if line.strip() and not line.lstrip().startswith(("#", "---", "%"))
     )
+    number, first = next(content, (0, ""))
     indent, span_indent = (len(line) - len(line.lstrip(" ")) for line in (first, span.text))
     message = f"line {number} has an indentation of {indent}, but this line has {span_indent}"
     spans = (span, Span(text.name, number, indent + 1, len(first) + 1, first))

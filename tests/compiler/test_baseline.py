@@ -333,3 +333,9 @@ def test_oversized_release_is_reported() -> None:
         "release-too-large"
     ]
     assert "baseline" in caught.value.diagnostics[-1].hint
+
+
+@pytest.mark.parametrize(("path", "code"), [(".", "is-a-directory"), ("", "file-not-found")])
+def test_values_path_without_a_file_name_is_reported(path: str, code: str) -> None:
+    with pytest.raises(Rejected, match=code):
+        chartgen.compile(path)

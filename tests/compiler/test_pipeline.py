@@ -85,6 +85,21 @@ def test_extra_workload_that_is_not_restricted_gets_a_warning():
     assert (result.chart is not None, warning.spans[0].source) == (True, "mine.yaml")
 
 
+def test_restricted_pods_must_also_meet_the_baseline_standard():
+    context = {"sysctls": [{"name": "net.core.somaxconn", "value": "1024"}]}
+    values = {**SMALL, "pods": {"restricted": True, "server": {"securityContext": context}}}
+    (warning,) = pipeline.run_pipeline(pipeline.load_values(values), Options()).findings
+    assert warning.code == "pod-not-restricted"
+    assert warning.message.endswith("the pod sets an unsafe sysctl")
+
+
+def test_restricted_pods_may_mount_an_image():
+    volume = {"name": "tools", "image": {"reference": "busybox:1.37"}}
+    values = {**SMALL, "pods": {"restricted": True, "server": {"volumes": [volume]}}}
+    findings = pipeline.run_pipeline(pipeline.load_values(values), Options()).findings
+    assert "pod-not-restricted" not in [finding.code for finding in findings]
+
+
 def test_escaped_variable_is_not_a_reference():
     assert list_errors(check_with_patches({"objects": [make_job("echo $$(FOO)")]})) == []
     result = check_with_patches({"objects": [make_job("echo $$$(FOO)")]})

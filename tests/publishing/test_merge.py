@@ -97,3 +97,10 @@ def test_shard_without_charts_can_be_merged() -> None:
     done = run_chartgen("index", "merge", "s1", "s2", "--output-dir", "charts", cwd=Path("few"))
     assert done.returncode == 0, done.stderr
     assert Path("few/charts/only-0.1.0.tgz").is_file()
+
+
+def test_shard_without_charts_writes_its_index_to_the_configured_directory() -> None:
+    Path("few").mkdir()
+    Path("few/chartgen.yaml").write_text("{defaults: {output: dist}, charts: [{name: only}]}\n")
+    assert run_chartgen("build", "--shard", "2/2", cwd=Path("few")).returncode == 0
+    assert [*Path("few").glob("*/index.yaml")] == [Path("few/dist/index.yaml")]

@@ -182,3 +182,16 @@ def test_hook_with_an_invalid_weight_still_renders():
     hook = "annotations: {helm.sh/hook: post-install, helm.sh/hook-weight: first}"
     text = f"objects: [{{apiVersion: v1, kind: ConfigMap, metadata: {{name: banner, {hook}}}}}]"
     assert "name: banner" in compile_with_patches(text).manifests()
+
+
+def test_incomplete_crd_beside_its_resource_is_not_a_crash():
+    crd = "{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: as.example.com}}"
+    chart = compile_with_patches(f"objects: [{crd}, {{apiVersion: example.com/v1, kind: A, metadata: {{name: a}}}}]")
+    assert "as.example.com" in chart.files["templates/objects.yaml"]
+
+
+def test_lenient_build_accepts_a_malformed_manifest():
+    pod = "{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: a, image: 'a:1', env: [1]}]}}"
+    chart = compile_with_patches(f"objects: [{pod}]", strict=False)
+    assert [finding.code for finding in chart.diagnostics] == ["refused-by-kubernetes"]
+    assert "| Pod | a |" in chart.files["README.md"]

@@ -402,3 +402,25 @@ objects:
 def test_unpatched_objects_have_no_field_errors(path: Path) -> None:
     for file, data in compiled.list_objects(path):
         assert (file, [*fields.validate_object(data)]) == (file, [])
+
+
+@pytest.mark.parametrize("operation", ["add", "replace", "test"])
+def test_operation_without_a_value_is_invalid(operation: str) -> None:
+    with pytest.raises(Rejected, match=f"{operation} requires `value`"):
+        read_patches(f"patches: [{{kind: Service, name: ui, json: [{{op: {operation}, path: /spec/type}}]}}]")
+
+
+@pytest.mark.parametrize("value", [1, "text", [1]])
+def test_hyphen_is_an_ordinary_key_in_a_map(value: object) -> None:
+    origins: list = []
+    patched = json_patch.apply_json_patch({"a": {}}, [{"op": "add", "path": "/a/-", "value": value}], "A/a", origins)
+    assert (patched, origins) == ({"a": {"-": value}}, [(("a", "-"), (0,))])
+
+
+@pytest.mark.parametrize("annotations", ["[a]", "text"])
+def test_malformed_annotations_of_a_pod_with_a_patched_config_map_are_reported(annotations: str) -> None:
+    text = f"""patches:
+  - {{kind: ConfigMap, name: server-config, merge: {{data: {{a: b}}}}}}
+  - {{kind: StatefulSet, name: server, merge: {{spec: {{template: {{metadata: {{annotations: {annotations}}}}}}}}}}}
+"""
+    assert list_patch_findings(text) == [("refused-by-kubernetes", 3)]

@@ -195,6 +195,12 @@ def test_non_utf_8_input_is_rejected(data: bytes, message: str) -> None:
     assert [(one.code, one.message) for one in caught.value.diagnostics] == [("not-utf-8", message)]
 
 
+@pytest.mark.parametrize("text", ["%YAML 1.1\n", "# a\n%YAML 1.1\nserver: {}\n"])
+def test_directive_without_a_document_start_is_rejected(text: str) -> None:
+    with pytest.raises(Rejected, match="a directive must be followed by ---"):
+        source.read_text(text, "v.yaml")
+
+
 def test_trailing_empty_document_is_accepted() -> None:
     assert source.read_text("a: 1\n---\n# nothing\n...\n", "v").data == {"a": 1}
 

@@ -26,8 +26,10 @@ def is_baseline_file(path: str) -> bool:
 
 
 def get_baseline_path(files: Sequence[str]) -> str | None:
-    """Return the path of the baseline file, next to the last values file; None for standard input or no files."""
-    return str(Path(files[-1]).with_suffix(f"{_SUFFIX}.yaml")) if files and files[-1] != "-" else None
+    """Return the path of the baseline file, next to the last values file; None if that has no file name."""
+    if not files or files[-1] == "-" or not Path(files[-1]).name:
+        return None
+    return str(Path(files[-1]).with_suffix(f"{_SUFFIX}.yaml"))
 
 
 def add_stored_baseline(files: Sequence[str], transforms: Transforms | None) -> Transforms | None:
