@@ -28,6 +28,7 @@ from chartgen.project.build import Build
 from chartgen.project.targets import TargetFinder
 from chartgen.publishing.version import (
     AUTO,
+    VERSION_BUMPS,
     PublishOutcome,
     VersionBump,
     choose_version,
@@ -106,7 +107,7 @@ def _parse_sign_key(
     help="The chart version. `auto` starts at 0.1.0, then bumps the version according to what changed.",
 )  # fmt: skip
 @click.option(
-    "--bump", type=click.Choice(("major", "minor", "patch", "prerelease")),
+    "--bump", type=click.Choice(VERSION_BUMPS),
     help="Force this version bump, regardless of what changed.",
 )  # fmt: skip
 @click.option(

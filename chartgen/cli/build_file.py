@@ -171,7 +171,7 @@ class ChartInput(NamedTuple):
 
         With `require_values`, also apply the stored baseline, report missing values, and warn about an unused values
         file in the current directory. `fields` are passed to `Options`, except for a chart of chartgen.yaml. Errors
-        from `resolve_single_chart`, `ValuesArguments.read` and `TransformFlags.load` propagate.
+        from `resolve_single_chart` and `TransformFlags.load` propagate.
         """
         build_file = common.read_build_file(ignore=ignore)
         if self.chart_name is None:

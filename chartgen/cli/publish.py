@@ -17,7 +17,8 @@ from chartgen.cli.output import Output, format_chart_counts, format_table
 from chartgen.findings import Finding, Rejected
 from chartgen.project.build import Build
 from chartgen.publishing import merge, rebuild, registry
-from chartgen.publishing.registry import PushResult, SigningKey
+from chartgen.publishing.registry import PushResult
+from chartgen.publishing.signatures import SigningKey
 from chartgen.values.inputs import ValuesArguments
 
 

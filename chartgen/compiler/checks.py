@@ -99,15 +99,12 @@ def validate_schema(merged: MergedValues, loaded: LoadedValues, options: Options
         merged = merged._replace(effective=_unquote_values(merged.effective, findings))
     invalid_paths = {*(loaded.unreadable_paths or ())}
     for finding in schema_findings:
-        invalid_paths |= {
-            *_find_unreliable_paths(
-                finding, merged.user, strict=options.strict and selection.record_and_select(finding)
-            )
-        }
+        is_strict = options.strict and selection.record_and_select(finding)
+        invalid_paths.update(_find_unreliable_paths(finding, merged.user, strict=is_strict))
     for finding in embedded_findings if options.strict else ():
         # rules read strings defensively, because a string may contain anything
         if finding.about in TYPE_SUBJECTS and selection.record_and_select(finding):
-            invalid_paths |= {*_find_unreliable_paths(finding, merged.user, strict=True)}
+            invalid_paths.update(_find_unreliable_paths(finding, merged.user, strict=True))
     view = schema.create_values_view(schema.fill_removed_defaults(merged.effective))
     facts = Facts(view)
     return CheckResult(
@@ -205,6 +202,11 @@ def replace_effective_values(checked: CheckResult, effective: dict[str, Any]) ->
     return checked._replace(merged=checked.merged._replace(effective=effective), view=view, facts=Facts(view))
 
 
+def can_enable_feature(path: KeyPath) -> bool:
+    """Return whether the value at `path` is a boolean or a whole section, which may affect every object."""
+    return path[-1:] == ("enabled",) or isinstance(tree.get_value(schema.load_defaults(), path), (bool, dict))
+
+
 def _find_unreliable_paths(finding: Finding, user: Mapping[str, Any], *, strict: bool) -> list[KeyPath]:
     """Return the key paths that rules must not read because of a finding.
 
@@ -236,9 +238,8 @@ def _escalate_yaml_syntax(finding: Finding, facts: Facts) -> Finding:
     """Make a YAML syntax finding fatal, even in lenient mode, if Helm inserts the string into a manifest."""
     if finding.code != "yaml-syntax" or not finding.path:
         return finding
-    breaks_manifest = templated.format_path_pattern(
-        finding.path
-    ) in templated.load_templated_paths() and templated.is_value_used(finding.path, facts)
+    is_templated = templated.format_path_pattern(finding.path) in templated.load_templated_paths()
+    breaks_manifest = is_templated and templated.is_value_used(finding.path, facts)
     return replace(finding, weight="refused") if breaks_manifest else finding
 
 
@@ -266,9 +267,7 @@ def _deduplicate_findings(findings: Sequence[Finding], rule_findings: Sequence[F
     reported = set()
     for finding in findings:
         removed_path = next((path for path in removed_keys if finding.path[: len(path)] == path), None)
-        if removed_path is None or finding.about not in KEY_SUBJECTS:
-            yield finding
-        elif removed_path not in reported:
+        if removed_path is not None and finding.about in KEY_SUBJECTS and removed_path not in reported:
             reported.add(removed_path)
             yield replace(finding, code=removed_keys[removed_path].code, weight=removed_keys[removed_path].weight)
         else:

@@ -17,8 +17,6 @@ from chartgen.secrets.findings import redact_findings
 from chartgen.values import comments, tree
 from chartgen.values.source import Source
 
-_COMMENT_MARKER = "chartgen:"
-
 
 class ManifestReport(NamedTuple):
     """The findings about a set of manifests."""
@@ -55,7 +53,7 @@ class ManifestSelector:
         self._by_file = {
             file.name: _create_file_selector(file, selection)
             for file in files
-            if any(_COMMENT_MARKER in document.text for document in file.documents)
+            if any(comments.MARKER in document.text for document in file.documents)
         }
         # the comments in a deployment tool's file may be about values
         self._mixed_files = {file.name for file in files if any(object_.is_installer for object_ in file.objects)}
@@ -96,7 +94,7 @@ class ManifestSelector:
 
 
 def _create_file_selector(file: ManifestFile, selection: Selection) -> Selector:
-    parsed = [_parse_comments(document) for document in file.documents if _COMMENT_MARKER in document.text]
+    parsed = [_parse_comments(document) for document in file.documents if comments.MARKER in document.text]
     ignores = [ignore for of_document, _ in parsed for ignore in of_document]
     return Selector(selection, (), ignores, [warning for _, invalid in parsed for warning in invalid])
 

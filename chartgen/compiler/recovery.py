@@ -18,14 +18,10 @@ from chartgen.values.source import Source
 def check_remaining_values(checked: CheckResult, options: Options) -> list[Finding]:
     """Render with the invalid values reset to their defaults, and report what Kubernetes would reject.
 
-    Findings that the reset could cause are omitted: cross-field checks and
-    anything on a path that overlaps an invalid value. Nothing is reported if a boolean or a whole section is invalid,
-    because that may affect every object.
+    Findings that the reset could cause are omitted: cross-field checks and anything on a path that overlaps an invalid
+    value. Nothing is reported if a boolean or a whole section is invalid, because that may affect every object.
     """
-    if not checked.is_readable or any(
-        path[-1:] == ("enabled",) or isinstance(tree.get_value(schema.load_defaults(), path), (bool, dict))
-        for path in checked.invalid_paths
-    ):
+    if not checked.is_readable or any(map(checks.can_enable_feature, checked.invalid_paths)):
         return []
     invalid_paths = {
         *checked.invalid_paths,

@@ -3,7 +3,6 @@
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any
 
-from chartgen import schema
 from chartgen.compiler import checks
 from chartgen.compiler.checks import CheckResult
 from chartgen.discovery.deployment import Layer, Unknown
@@ -77,8 +76,4 @@ def _is_finding_certain(finding: Finding, checked: CheckResult, unknown_paths: C
         return () not in unknown_paths or all(_has_leaf(checked.merged.user, path) for path in reads)
     if finding.about == "entry":
         return not any(path and paths_overlap(finding.path, path) for path in unknown_paths)
-    return finding.about != "no effect" or not any(map(_can_enable_feature, unknown_paths))
-
-
-def _can_enable_feature(path: KeyPath) -> bool:
-    return path[-1:] == ("enabled",) or isinstance(tree.get_value(schema.load_defaults(), path), (bool, dict))
+    return finding.about != "no effect" or not any(map(checks.can_enable_feature, unknown_paths))

@@ -148,7 +148,7 @@ def limit_findings(findings: Iterable[Finding], limit: int = MAX_FINDINGS) -> li
 
 
 class Rejected(Exception):
-    """Raised when the input cannot be compiled. `diagnostics` holds all findings of the failed stage."""
+    """Raised when the input cannot be compiled. `diagnostics` holds the findings that explain why."""
 
     def __init__(self, diagnostics: tuple[Finding, ...] | list[Finding]) -> None:
         self.diagnostics = tuple(diagnostics)

@@ -53,10 +53,10 @@ class Hint(str):
     rest: str
 
     def __new__(
-        cls, rest: str = "", ways: Iterable[tuple[Edit, ...]] = (), command: str = "", verb: str = ""
+        cls, rest: str = "", alternatives: Iterable[tuple[Edit, ...]] = (), command: str = "", verb: str = ""
     ) -> "Hint":
         hint = super().__new__(cls, f"{verb} {rest}" if verb else rest)
-        hint.alternatives, hint.command, hint.verb, hint.rest = tuple(ways), command, verb, rest
+        hint.alternatives, hint.command, hint.verb, hint.rest = tuple(alternatives), command, verb, rest
         return hint
 
     def __or__(self, other: "Hint") -> "Hint":
@@ -68,12 +68,12 @@ class Hint(str):
         (first,), (second,) = self.alternatives, other.alternatives
         return self._join(" and ", other, [(*first, *second)])
 
-    def _join(self, conjunction: str, other: "Hint", ways: Iterable[tuple[Edit, ...]]) -> "Hint":
+    def _join(self, conjunction: str, other: "Hint", alternatives: Iterable[tuple[Edit, ...]]) -> "Hint":
         """Join two hints with a conjunction, without repeating the verb of the last edit."""
         has_same_verb = bool(self.alternatives) and other.verb == self.alternatives[-1][-1].verb
         return Hint(
             f"{self.rest}{conjunction}{other.rest if has_same_verb else other}",
-            ways,
+            alternatives,
             self.command or other.command,
             self.verb,
         )

@@ -8,8 +8,9 @@ from functools import cache
 from typing import Any, NamedTuple
 
 from chartgen import bundle, values
-from chartgen.findings import Finding, Hint, KeyPath, Span
+from chartgen.findings import Finding, Hint, KeyPath, Span, format_path
 from chartgen.findings.hints import remove
+from chartgen.findings.words import join_words
 from chartgen.kubernetes import image_name
 from chartgen.kubernetes.accessors import as_map, get_map, iter_list_items
 from chartgen.kubernetes.pod_template import find_pod_template_path
@@ -94,7 +95,8 @@ def _check_container_image(
                 used.append(option)
     if used:
         path, spans = _locate_image(container, merged)
-        hint = image_hints.suggest_images(merged.effective, [".".join(map(str, path))]) if _is_image_key(path) else ""
+        key = format_path(path)
+        hint = image_hints.suggest_images(merged.effective, [key]) if key in image_versions.IMAGE_KEYS else ""
         yield _report_incompatible_image(
             container, used, path, spans, hint or "use an image that matches the chart's Consul version"
         )
@@ -211,19 +213,12 @@ def _locate_image(container: _Container, merged: MergedValues) -> tuple[KeyPath,
     return origin.find_field_origin(document, (*container.path, "image"), image, merged)
 
 
-def _is_image_key(path: KeyPath) -> bool:
-    return ".".join(map(str, path)) in image_versions.IMAGE_KEYS
-
-
 def _report_incompatible_image(
     container: _Container, features: Sequence[str], path: KeyPath, spans: tuple[Span, ...], hint: Hint | str
 ) -> Finding:
     """Return the finding for an image that lacks `features`. It is only a warning if the tag is inconclusive."""
-    named = [
-        *features[:_MAX_LISTED_FEATURES],
-        *([f"{len(features) - _MAX_LISTED_FEATURES} more"] if len(features) > _MAX_LISTED_FEATURES else []),
-    ]
-    listed = " and ".join(filter(None, (", ".join(named[:-1]), named[-1])))
+    omitted = len(features) - _MAX_LISTED_FEATURES
+    listed = join_words([*features[:_MAX_LISTED_FEATURES], f"{omitted} more"] if omitted > 0 else features)
     workload = mask_placeholders(f"{container.document.kind}/{container.document.name}")
     if _has_known_features(container.image):
         message = f"{workload} will not start: {container.image} does not support {listed}"

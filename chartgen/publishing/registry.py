@@ -3,8 +3,6 @@
 A chart version in a registry is never overwritten with different content.
 """
 
-import base64
-import binascii
 import hashlib
 import os
 import re
@@ -19,7 +17,8 @@ from typing import Any, NamedTuple
 from chartgen import optional_deps
 from chartgen.chart import index, metadata, published, reader
 from chartgen.chart.index import Entry
-from chartgen.publishing import repository
+from chartgen.publishing import repository, signatures
+from chartgen.publishing.signatures import SigningKey
 from chartgen.publishing.version import AUTO
 from chartgen.schema import names
 from chartgen.values import source
@@ -37,14 +36,6 @@ _CONNECTION_ERRORS = (
     "dial tcp", "server gave HTTP response to HTTPS client", "tls: ", "x509: ", "i/o timeout", "handshake timeout",
     "deadline exceeded", "connection reset", ": EOF",
 )  # fmt: skip
-
-
-class SigningKey(NamedTuple):
-    """A signing key, as specified by the options of `helm package --sign`."""
-
-    name: str
-    keyring: str
-    passphrase_file: str | None = None
 
 
 class PushResult(NamedTuple):
@@ -81,7 +72,7 @@ def push_chart(archive: str, remote: str, *, plain_http: bool = False, key: Sign
         copy, digest = _copy_archive(archive, Path(directory) / f"{name}-{version}.tgz")
         provenance_file = Path(f"{archive}.prov")
         if key is None and provenance_file.is_file():
-            _validate_provenance(provenance_file, digest)
+            signatures.validate_provenance(provenance_file, digest)
             shutil.copyfile(provenance_file, f"{copy}.prov")
         with _open_registry_client(engine, remote, plain_http) as client:
             old_manifest = _resolve_manifest_digest(engine, client, tagged, plain_http)
@@ -102,7 +93,9 @@ def push_chart(archive: str, remote: str, *, plain_http: bool = False, key: Sign
                 _sign_archive(engine, archive, copy, key)
             has_provenance = Path(f"{copy}.prov").is_file()
             if (declared_key := metadata.parse_sign_key(chart_yaml.get("annotations") or {})) is not None:
-                _validate_signer(archive, declared_key[0], Path(f"{copy}.prov") if has_provenance else None, key)
+                signatures.validate_signer(
+                    archive, declared_key[0], Path(f"{copy}.prov") if has_provenance else None, key
+                )
             manifest = old_manifest
             if manifest is None or has_provenance:
                 with _translate_helm_errors(engine, remote, plain_http, pushing=True):
@@ -222,18 +215,6 @@ def _copy_archive(archive: str, copy: Path) -> tuple[Path, str]:
     return copy, hashlib.sha256(copy.read_bytes()).hexdigest()
 
 
-def _validate_provenance(provenance_file: Path, digest: str) -> None:
-    """Raise `Rejected` unless a .prov file contains the archive's digest."""
-    if digest not in provenance_file.read_text(encoding="utf-8", errors="replace"):
-        reject(
-            "signature-of-another",
-            f"{provenance_file} is the signature of a different archive",
-            str(provenance_file),
-            expected=f"a signature for sha256 {digest}",
-            hint="sign the archive again with --sign, or delete the .prov file",
-        )
-
-
 def _resolve_manifest_digest(engine: Any, client: Any, tagged: str, plain_http: bool) -> str | None:
     """Return the manifest digest of a tag, or None if there is no such tag. On a 401, try to create the repository."""
     try:
@@ -267,42 +248,6 @@ def _sign_archive(engine: Any, archive: str, copy: Path, key: SigningKey) -> Non
         engine.sign(str(copy), key=key.name, keyring=key.keyring, passphrase_file=key.passphrase_file)
     except engine.HelmError as error:
         reject("cannot-be-signed", f"cannot sign {archive}: {_format_helm_error(error)}", key.keyring, found=key.name)
-
-
-def _validate_signer(archive: str, fingerprint: str, provenance_file: Path | None, key: SigningKey | None) -> None:
-    """Raise `Rejected` if a chart is unsigned, or if `key` signed it and does not match `fingerprint`."""
-    if provenance_file is None:
-        reject(
-            "signature-missing",
-            f"{archive} declares a signing key but is not signed",
-            archive,
-            found=f"{metadata.SIGN_KEY} with the fingerprint {fingerprint}",
-            expected=f"a signature in {archive}.prov",
-        )
-    # Helm signs with the primary key, which has the fingerprint; other tools may sign with a subkey
-    if key is not None and not _is_signed_by_key(provenance_file.read_text(encoding="utf-8"), fingerprint):
-        reject(
-            "signature-of-another",
-            f"{archive} declares a different signing key",
-            key.keyring,
-            found=key.name,
-            expected=f"the key with the fingerprint {fingerprint}",
-        )
-
-
-def _is_signed_by_key(provenance: str, fingerprint: str) -> bool:
-    """Return whether a signature contains the key ID of `fingerprint`.
-
-    The key ID is the last eight bytes of the fingerprint (OpenPGP, RFC 9580, 5.2.3.12).
-    """
-    _, _, armored = provenance.partition("-----BEGIN PGP SIGNATURE-----")
-    # an empty line ends the headers, and the checksum begins with =
-    lines = armored.partition("-----END")[0].partition("\n\n")[2].split("\n")
-    try:
-        signature = base64.b64decode("".join(line for line in lines if not line.startswith("=")))
-    except binascii.Error:
-        return False
-    return bytes.fromhex(fingerprint)[-8:] in signature
 
 
 @contextmanager

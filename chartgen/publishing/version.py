@@ -6,7 +6,7 @@
 import os
 from collections.abc import Mapping, Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Literal, NamedTuple, TypeAlias
+from typing import TYPE_CHECKING, Any, Literal, NamedTuple, TypeAlias, get_args
 
 from semver import Version
 
@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from chartgen.publishing.version_changes import VersionChanges
 
 VersionBump: TypeAlias = Literal["major", "minor", "patch", "prerelease"]
-VERSION_BUMPS: tuple[VersionBump, ...] = ("major", "minor", "patch", "prerelease")
+VERSION_BUMPS: tuple[VersionBump, ...] = get_args(VersionBump)
 AUTO, FIRST_VERSION = "auto", "0.1.0"
 # files of a chart that do not change what it installs; the last two are in charts of chartgen 0.1
 _DESCRIPTIVE_FILES = (

@@ -18,7 +18,13 @@ from chartgen.schema import consul_versions, names
 from chartgen.schema.facts import Facts
 from chartgen.values import helm_scalar
 from chartgen.values.access_tracking import Section
-from chartgen.values.placeholders import convert_to_template, format_go_lookup, make_placeholder, quote_go_string
+from chartgen.values.placeholders import (
+    FULL_NAME,
+    convert_to_template,
+    format_go_lookup,
+    make_placeholder,
+    quote_go_string,
+)
 
 
 class EmbeddedTypeError(Exception):
@@ -38,7 +44,7 @@ def build_template_context(
     chart's CRDs.
     """
     jinja = templates or environment.get_shared_environment()
-    fullname = names.get_static_fullname(values) or make_placeholder('include "consul.fullname" .')
+    fullname = names.get_static_fullname(values) or make_placeholder(FULL_NAME)
     # an alias in a parent chart changes this name, so that two dependencies do not share labels
     chart_name = names.get_app_label(values) or make_placeholder('include "consul.name" .')
     release = {

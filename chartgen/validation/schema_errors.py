@@ -199,9 +199,8 @@ def _suggest_enum_value(
         fix = Fix("replace", path, case_variants[0]) if len(case_variants) == 1 else None
         return _suggest_option(path, case_variants[0]), fix
     if meanings := value_hints.find_intended_values(value, node):
-        return value_hints.suggest_intended_values(path, meanings), Fix("replace", path, meanings[0]) if len(
-            meanings
-        ) == 1 else None
+        fix = Fix("replace", path, meanings[0]) if len(meanings) == 1 else None
+        return value_hints.suggest_intended_values(path, meanings), fix
     suggestion = suggest.find_closest_name(value, strings)
     return _suggest_option(path, suggestion) if suggestion else value_hints.NO_HINT, None
 

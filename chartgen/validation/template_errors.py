@@ -25,8 +25,8 @@ TemplateErrorKind = Literal["malformed", "other-language", "no-yaml", "gap"]
 class ValueTemplateError(NamedTuple):
     """An error in a templated value."""
 
-    # Helm fails on `malformed` and `other-language`; it renders the other kinds, but the output is invalid YAML (`no-
-    # yaml`) or lacks a value (`gap`)
+    # Helm fails on `malformed` and `other-language`; it renders the other kinds, but the output is invalid YAML
+    # (`no-yaml`) or lacks a value (`gap`)
     kind: TemplateErrorKind
     message: str
     # the position of the error in the value

@@ -150,9 +150,8 @@ def _suggest_candidate(key: _UnknownKey, candidate: _KeyCandidate) -> Hint:
     target = candidate.path
     alternatives = []
     # the key had no effect so far, and a different image runs different code, so leave that change to the user
-    if nodes.is_valid_when_unquoted(target, candidate.value) and format_path(
-        target
-    ) not in schema.list_paths_referencing("imageReference"):
+    is_image = format_path(target) in schema.list_paths_referencing("imageReference")
+    if nodes.is_valid_when_unquoted(target, candidate.value) and not is_image:
         value = (
             candidate.value if nodes.is_valid_at(target, candidate.value) else nodes.unquote_scalars(candidate.value)
         )

@@ -14,7 +14,8 @@ from chartgen.findings import Finding, Span
 from chartgen.values.source import Source
 from chartgen.values.yaml_text import YamlLoader
 
-_MARKER = "chartgen:"
+# a text without this string has no ignore comments
+MARKER = "chartgen:"
 _COMMENT = r"(?:^|\s)((?:#|//)\s*chartgen:\s*(.*?)\s*)$"
 _IGNORE = r"(ignore|ignore-file)\[\s*([a-z0-9*-]+(?:\s*,\s*[a-z0-9*-]+)*)\s*\](?:\s.*)?"
 
@@ -35,7 +36,7 @@ def parse_ignore_comments(source: Source) -> tuple[list[IgnoreComment], list[Fin
 
     A comment on its own line applies to the next line that is not blank or a comment.
     """
-    if _MARKER not in "\n".join(source.lines):
+    if MARKER not in "\n".join(source.lines):
         return [], []
     comments: list[IgnoreComment] = []
     warnings: list[Finding] = []
@@ -72,7 +73,7 @@ def _iter_directives(source: Source) -> Iterator[tuple[Span, str]]:
     scalars = [] if source.is_embedded else list(_iter_scalar_ranges("\n".join(source.lines)))
     starts = [start for start, _ in scalars]
     for number, line in enumerate(source.lines, 1):
-        if _MARKER not in line or (match := re.search(_COMMENT, line.rstrip("\r\n"))) is None:
+        if MARKER not in line or (match := re.search(_COMMENT, line.rstrip("\r\n"))) is None:
             continue
         position = (number - 1, match.start(1))
         # scalars do not overlap, so only the last one that starts before the comment can contain it

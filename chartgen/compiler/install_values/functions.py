@@ -3,7 +3,6 @@
 For example, `{{ global.datacenter | upper }}` becomes `{{ upper $.Values.global.datacenter }}` in the chart.
 """
 
-import hashlib
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 
@@ -185,7 +184,7 @@ def wrap_functions_for_install_values(original: Mapping[str, Any]) -> dict[str, 
     def compute_checksum(*sources: str) -> Any:
         """Return the SHA-256 of the templates' objects, as a Helm expression if they use install-time values."""
         text = scalar.format_inline_json([original["objects"](source) for source in sources])
-        digest = hashlib.sha256(placeholders.convert_to_template(text).encode()).hexdigest()
+        digest = original["checksum"](*sources)
         expressions = dict.fromkeys(
             expression.text for expression in placeholders.decode_placeholders(text) if expression.yields != "word"
         )

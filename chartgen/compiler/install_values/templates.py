@@ -49,8 +49,8 @@ class InstallTimeEnvironment(environment.ValuesEnvironment):
     evaluate_conditional = staticmethod(evaluate_conditional)
     format_output = staticmethod(format_template_output)
 
-    def extend_context(self, usual: Mapping[str, Any]) -> Mapping[str, Any]:
-        return functions.wrap_functions_for_install_values(usual)
+    def extend_context(self, defaults: Mapping[str, Any]) -> Mapping[str, Any]:
+        return functions.wrap_functions_for_install_values(defaults)
 
     def getattr(self, obj: Any, attribute: str) -> Any:
         if attribute == "update" and type(obj) is dict:
@@ -70,23 +70,23 @@ def get_environment() -> environment.ValuesEnvironment:
     )
     env.tests.update(
         {
-            name: _extend_jinja_test(cast(Any, usual))
-            for name, usual in env.tests.items()
+            name: _extend_jinja_test(cast(Any, original))
+            for name, original in env.tests.items()
             if name in ("mapping", "none", "sequence", "string")
         }
     )
     return env
 
 
-def _extend_jinja_test(usual: Callable[[Any], bool]) -> Callable[[Any], bool]:
+def _extend_jinja_test(original: Callable[[Any], bool]) -> Callable[[Any], bool]:
     """Wrap a Jinja test such as `is none` so that it tests the build-time value of an install-time value."""
 
     def test(value: Any) -> bool:
         if isinstance(value, InstallValue) and value.at_build is None:
             value.reject(UNSET_AT_BUILD)
-        elif isinstance(value, InstallValue) and value.is_single_value and usual(None):
+        elif isinstance(value, InstallValue) and value.is_single_value and original(None):
             # the template takes the branch for a non-null value, so it must stay non-null
             value.constraints.require(next(iter(value.chart_values)), NOT_NULL)
-        return usual(resolve_build_values(value))
+        return original(resolve_build_values(value))
 
     return test

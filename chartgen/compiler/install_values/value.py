@@ -15,6 +15,7 @@ from traceback import walk_stack
 from typing import Any, NamedTuple
 
 from chartgen.findings import KeyPath
+from chartgen.render.components import EXPRESSIONS_TEMPLATE
 from chartgen.values import placeholders
 
 # the JSON Schema of a value that is truthy in a Go template
@@ -26,8 +27,6 @@ USED_IN_CONDITION = "it is used in a condition at @"
 NEEDED_AT_BUILD = "@ needs its value at build time"
 UNSET_AT_BUILD = "it is unset at build time, so @ omits the field that uses it"
 OPTIONAL_KEY = "it determines whether a key appears in the JSON at @"
-# the template with the expressions of all component.yaml files
-_COMPONENTS = "components"
 
 
 class BuildTimeReason(NamedTuple):
@@ -35,7 +34,7 @@ class BuildTimeReason(NamedTuple):
 
     # the message, in which @ stands for `location`
     template: str
-    # the file and line of the Jinja template that needs the value, or `_COMPONENTS`
+    # the file and line of the Jinja template that needs the value, or `EXPRESSIONS_TEMPLATE`
     location: str
 
     @property
@@ -45,7 +44,7 @@ class BuildTimeReason(NamedTuple):
 
     @property
     def text(self) -> str:
-        if self.location == _COMPONENTS:
+        if self.location == EXPRESSIONS_TEMPLATE:
             return "it determines which objects the chart contains"
         return self.template.replace("@", self.location)
 
@@ -72,7 +71,7 @@ class Constraints:
 
 
 def _find_template_location() -> str:
-    """Return the file and line of the template being rendered, or `_COMPONENTS` for a component.yaml expression.
+    """Return the file and line of the template being rendered, or `EXPRESSIONS_TEMPLATE` for a component.yaml.
 
     Return "" outside a template, and for templates without objects, such as NOTES.txt.
     """
@@ -81,11 +80,9 @@ def _find_template_location() -> str:
     if not templates or any(template.name.endswith((".txt.j2", ".tpl.j2")) for template, _ in templates):
         return ""
     template, line = templates[0]
-    return (
-        _COMPONENTS
-        if template.name == _COMPONENTS
-        else f"templates/{template.name}:{template.get_corresponding_lineno(line)}"
-    )
+    if template.name == EXPRESSIONS_TEMPLATE:
+        return EXPRESSIONS_TEMPLATE
+    return f"templates/{template.name}:{template.get_corresponding_lineno(line)}"
 
 
 def _make_build_time_operator(operation: Callable[..., Any]) -> Callable[..., Any]:
