@@ -1,7 +1,6 @@
 """Format the values file and the chartgen.yaml for an adoption plan."""
 
 import io
-import json
 from collections.abc import Mapping
 from typing import Any
 
@@ -12,6 +11,7 @@ from ruamel.yaml.scalarstring import DoubleQuotedScalarString, LiteralScalarStri
 from chartgen.adoption.comments import Comments
 from chartgen.adoption.plan import AdoptionPlan
 from chartgen.findings import Finding, KeyPath, Rejected, format_path
+from chartgen.rewrite.yaml_edits import format_inline_yaml
 from chartgen.values import helm_scalar, source, tree
 from chartgen.values.user_text import replace_nonprintable
 
@@ -39,16 +39,12 @@ def format_values_file(plan: AdoptionPlan, comments: Mapping[KeyPath, Comments])
 def format_build_file(plan: AdoptionPlan, values_file: str) -> str:
     """Return the text of chartgen.yaml, with a TODO comment for an unknown release name or namespace."""
     target = {"consul": plan.consul, "release": plan.deployment.release, "namespace": plan.deployment.namespace}
-    lines = ["charts:", f"  - name: {CHART_NAME}", "    values:", f"      - {_format_string(values_file)}"]
+    lines = ["charts:", f"  - name: {CHART_NAME}", "    values:", f"      - {format_inline_yaml(values_file)}"]
     for key, value in target.items():
-        lines.append(f"    {key}: {_format_string(value)}" if value else f"    # TODO: set `{key}`")
+        lines.append(f"    {key}: {format_inline_yaml(value)}" if value else f"    # TODO: set `{key}`")
     if plan.late_keys:
         lines += ["    # set at install time", "    late:", *(f"      - {key}" for key in plan.late_keys)]
     return "".join(f"{line}\n" for line in lines)
-
-
-def _format_string(text: str) -> str:
-    return text if helm_scalar.can_omit_quotes(text) else json.dumps(text, ensure_ascii=False)
 
 
 def _format_comments(lines: list[str]) -> str:

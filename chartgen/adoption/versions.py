@@ -4,11 +4,9 @@ from collections.abc import Collection, Iterator, Mapping
 from typing import Any, NamedTuple
 
 from chartgen import schema
-from chartgen.compiler import pipeline
 from chartgen.compiler.official.upgrades import find_upgrade_path, format_migrate_command
-from chartgen.compiler.options import Options
 from chartgen.discovery.deployment import Deployment
-from chartgen.findings import Finding, Hint, KeyPath, Rejected, flatten_findings, format_path
+from chartgen.findings import Finding, Hint, KeyPath, Rejected, format_path
 from chartgen.rewrite import changed_defaults
 from chartgen.rules import image_versions
 from chartgen.schema import chart_versions, consul_versions
@@ -16,7 +14,6 @@ from chartgen.schema.chart_pin import ChartPin, resolve_pin
 from chartgen.target import inputs
 from chartgen.values import merging, source, tree
 from chartgen.values.access_tracking import paths_overlap
-from chartgen.values.inputs import LoadedValues
 
 _IMAGE_PATHS: tuple[KeyPath, ...] = (("global", "image"), ("global", "imageK8S"), ("global", "imageConsulDataplane"))
 _FIND_VERSION = "pass --chart-version with the version in the CHART column of `helm list --all-namespaces`"
@@ -127,22 +124,19 @@ def _compare_default_images(user: Mapping[str, Any], pin: ChartPin, unknown: Col
         return DefaultChanges(
             {}, (f"The default images of chart {pin.name} are unknown. To keep the running images, set {keys}.",)
         )
-    kept, notes, errors = dict[KeyPath, Any](), list[str](), _collect_error_codes(user)
+    kept, notes = dict[KeyPath, Any](), list[str]()
+    errors = changed_defaults.collect_error_codes([source.read_mapping(user)])
     for path in paths:
         old, new = chart_versions.get_default(path, pin.version), tree.get_value(schema.load_defaults(), path)
         if old is None or old == new:
             continue
-        if added := _collect_error_codes(tree.replace_value(user, path, old)) - errors:
+        with_old_image = source.read_mapping(tree.replace_value(user, path, old))
+        if added := changed_defaults.collect_error_codes([with_old_image]) - errors:
             reason = f"the compiled chart rejects the old image ({', '.join(sorted(added))})"
             notes.append(f"{format_path(path)} will change from {old} to {new} because {reason}. Pods will restart.")
         else:
             kept[path] = old
     return DefaultChanges(kept, tuple(notes))
-
-
-def _collect_error_codes(user: Mapping[str, Any]) -> set[str]:
-    findings = pipeline.run_pipeline(LoadedValues((source.read_mapping(user),)), Options()).findings
-    return {finding.code for finding in flatten_findings(findings) if finding.severity == "error"}
 
 
 def _describe_ignored_keys(user: Mapping[str, Any], pin: ChartPin) -> Iterator[str]:

@@ -12,6 +12,7 @@ from chartgen.cli.deployment_search import DeploymentSearch, report_unread_files
 from chartgen.cli.output import Output
 from chartgen.compiler import selection
 from chartgen.discovery import classify
+from chartgen.discovery.key_evidence import collect_key_evidence
 from chartgen.findings import Finding, Rejected
 from chartgen.project import BuildFile
 from chartgen.project.build import Build
@@ -105,7 +106,7 @@ def check_discovered_projects(
 def _has_consul_evidence(file: Path) -> bool:
     """Return whether a file's name or text mentions Consul, or the file has a key that only Consul's chart has."""
     text = read_input(str(file)).decode(errors="replace")
-    evidence = classify.collect_key_evidence(classify.recover_key_outline(text))
+    evidence = collect_key_evidence(classify.recover_key_outline(text))
     return "consul" in f"{file} {text}".lower() or any(map(nodes.find_node, evidence.distinctive))
 
 

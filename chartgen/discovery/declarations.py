@@ -2,6 +2,7 @@
 
 import re
 
+YAML_SUFFIXES = (".yaml", ".yml")
 TERRAFORM_SUFFIXES = (".tf", ".tofu", ".tfvars", ".tf.json", ".tfvars.json")
 TEMPLATE_SUFFIXES = (".gotmpl", ".tftpl", ".tmpl", ".tpl")
 KUSTOMIZATION_NAMES = ("kustomization.yaml", "kustomization.yml", "Kustomization")
@@ -24,7 +25,7 @@ def is_terraform_plan(content: bytes) -> bool:
 def is_manifest_file_name(name: str) -> bool:
     """Return whether a file with this base name may hold manifests. A baseline file holds those of Consul itself."""
     return name in KUSTOMIZATION_NAMES or (
-        name.endswith((".yaml", ".yml", ".json")) and not name.endswith(".adopted.yaml")
+        name.endswith((*YAML_SUFFIXES, ".json")) and not name.endswith(".adopted.yaml")
     )
 
 

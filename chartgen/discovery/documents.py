@@ -94,10 +94,15 @@ class AssembledDocument:
 def parse_documents(name: str, segments: Iterable[Segment]) -> list[AssembledDocument]:
     """Parse each document of a YAML stream on its own, so that an invalid document does not hide the others."""
     stream = AssembledText(segments)
-    starts = [match.start() for match in re.finditer(r"(?m)^---(?=\s|$)", stream.text)]
-    ranges = pairwise(dict.fromkeys([0, *starts, len(stream.text)]))
+    ranges = find_document_ranges(stream.text)
     documents = [AssembledDocument(name, stream.slice(start, end)) for start, end in ranges]
     return [document for document in documents if document.data is not None or not document.is_valid]
+
+
+def find_document_ranges(text: str) -> Iterator[tuple[int, int]]:
+    """Return the start and end offsets of each document in a YAML stream."""
+    starts = [match.start() for match in re.finditer(r"(?m)^---(?=\s|$)", text)]
+    return pairwise(dict.fromkeys([0, *starts, len(text)]))
 
 
 def _comment_out(line: str) -> str:

@@ -7,6 +7,7 @@ from typing import Any
 
 from chartgen import bundle, schema
 from chartgen.discovery import classify, installers
+from chartgen.discovery.declarations import KUSTOMIZATION_NAMES
 from chartgen.findings import Finding, Hint, running_command
 from chartgen.findings.hints import suggest_command
 from chartgen.schema import removed
@@ -16,7 +17,7 @@ from chartgen.values.source import Source
 _OTHER_CHARTS = bundle.load_table("other_charts")
 # keys that every chart has
 _UNIVERSAL_KEYS = frozenset(("global", "nameOverride", "fullnameOverride"))
-# these commands read no chartgen.yaml and take no patches
+# these commands accept a directory, but neither chartgen.yaml nor a patch as an argument
 _EDITING_COMMANDS = ("fix", "migrate", "tidy")
 
 
@@ -75,7 +76,7 @@ def _detect_kustomization(user: Mapping[str, Any], name: str) -> Finding | None:
 
 def _is_kustomization(data: Mapping[str, Any], name: str) -> bool:
     """Return whether a file is a kustomization, judging by its name, `helmCharts` or `apiVersion`."""
-    is_named = PurePath(name).name in ("kustomization.yaml", "kustomization.yml", "Kustomization")
+    is_named = PurePath(name).name in KUSTOMIZATION_NAMES
     return is_named or "helmCharts" in data or str(data.get("apiVersion")).startswith("kustomize.config.k8s.io/")
 
 

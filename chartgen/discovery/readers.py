@@ -5,11 +5,9 @@ from dataclasses import replace
 from importlib import import_module
 from typing import NamedTuple
 
-from chartgen.discovery.declarations import TERRAFORM_SUFFIXES
+from chartgen.discovery.declarations import TERRAFORM_SUFFIXES, YAML_SUFFIXES
 from chartgen.discovery.deployment import Deployment, Discovery, Layer
 from chartgen.discovery.repository import Repository, get_directory
-
-YAML_SUFFIXES = (".yaml", ".yml")
 
 
 class Reader(NamedTuple):

@@ -9,6 +9,8 @@ from typing import Any, NamedTuple
 
 from chartgen.findings import Finding, Span
 
+# one line of text, with its newline
+LINE = re.compile(r"[^\n]*\n|[^\n]+")
 # stands for an unknown segment; valid anywhere in a YAML scalar and in a `--set` flag
 _MARKER = "_chartgenUnknown{}_"
 # the first character becomes `#` where a whole line is unknown
@@ -42,7 +44,7 @@ class TextFile:
 
     def make_segments(self, start: int = 0, end: int | None = None) -> list[Segment]:
         """Return the text between two offsets, as one segment for each line."""
-        lines = re.compile(r"[^\n]*\n|[^\n]+").finditer(self.text, start, len(self.text) if end is None else end)
+        lines = LINE.finditer(self.text, start, len(self.text) if end is None else end)
         return [Segment(line[0], self.make_span(*line.span())) for line in lines]
 
 

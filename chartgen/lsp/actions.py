@@ -19,6 +19,7 @@ from chartgen.lsp.text import DocumentText
 from chartgen.lsp.tolerant_reader import PartialParse
 from chartgen.mesh.reader import split_documents
 from chartgen.rewrite import fix, safety
+from chartgen.rewrite.apply import apply_fixes
 
 FIX_ALL = "source.fixAll.chartgen"
 # a fix may uncover a finding with a different fix
@@ -75,7 +76,7 @@ def _fix_manifest(text: DocumentText, finding: Finding, candidate: Fix) -> str:
     documents = [*split_documents("", text.text)]
     index = bisect_left(documents, finding.spans[0].line, key=lambda document: document.line_offset) - 1
     parts = [document.text for document in documents]
-    fixed = fix.apply_fixes(parts[index], [candidate])
+    fixed = apply_fixes(parts[index], [candidate])
     if fixed == parts[index]:
         return text.text
     return _restore_line_endings_and_bom(text, "".join((*parts[:index], fixed, *parts[index + 1 :])))
@@ -111,7 +112,7 @@ def _iter_fix_edits(analysis: DocumentAnalysis, finding: Finding) -> Iterator[tu
             yield candidate, _restore_line_endings_and_bom(analysis.text, text), risk
         return
     for candidate in fix.list_fixes([finding]):
-        text = fix.apply_fixes(analysis.parsed.text, [candidate])
+        text = apply_fixes(analysis.parsed.text, [candidate])
         yield candidate, text, _find_edit_risk(analysis, text)
 
 
@@ -230,7 +231,7 @@ def make_fix_all_edit(analysis: DocumentAnalysis, analyze: Analyzer) -> lsp.Work
         # findings that a fix uncovers are left until the whole text can be parsed
         for _ in range(_MAX_PASSES if text == analysis.text.text else 1):
             fixes = [candidate for candidate in fix.list_fixes(remaining) if candidate not in skipped]
-            if (new_text := fix.apply_fixes(text, fixes)) == text:
+            if (new_text := apply_fixes(text, fixes)) == text:
                 break
             text, remaining = new_text, analyze(new_text).findings
         return text

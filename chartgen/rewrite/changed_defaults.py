@@ -39,7 +39,7 @@ def report_default_changes(sources: Sequence[Source], old_user: Mapping[str, Any
     """
     _, user, new = values.merge_values(sources, schema.load_defaults())
     old = merging.apply_defaults(user, chart_versions.get_default((), version))
-    errors = _collect_error_codes(sources)
+    errors = collect_error_codes(sources)
     for key in list_non_image_keys():
         if not chart_versions.has_key(key, version) or not is_key_in_use(key, old):
             continue
@@ -101,7 +101,7 @@ def _suggest_old_default(
 ) -> Hint:
     """Return a hint that says how to keep a key's old default, or that the current chart rejects that default."""
     change = tree.get_value(tree.diff_from_defaults(old, new), key)
-    if added := _collect_error_codes([*sources, source.read_mapping(tree.replace_value({}, key, change))]) - errors:
+    if added := collect_error_codes([*sources, source.read_mapping(tree.replace_value({}, key, change))]) - errors:
         return Hint(f"the current chart rejects the old default with these values ({', '.join(sorted(added))})")
     text = f"to keep the old default, set {format_path(key)}: {json.dumps(change)}"
     if key == _INJECTOR:
@@ -109,6 +109,7 @@ def _suggest_old_default(
     return Hint(text, [(Edit(key, change),)])
 
 
-def _collect_error_codes(sources: Sequence[Source]) -> set[str]:
+def collect_error_codes(sources: Sequence[Source]) -> set[str]:
+    """Compile values, and return the codes of their errors."""
     findings = pipeline.run_pipeline(LoadedValues(tuple(sources)), Options()).findings
     return {finding.code for finding in flatten_findings(findings) if finding.severity == "error"}

@@ -14,8 +14,9 @@ from chartgen.discovery.deployment import Deployment, Layer
 from chartgen.discovery.snapshot import Snapshot
 from chartgen.findings import Finding, Fix, KeyPath, Span, flatten_findings
 from chartgen.rewrite import deployment_values, safety, shared_text, span_edits
+from chartgen.rewrite.apply import apply_fix_to_data
 from chartgen.rewrite.deployment_values import merge_with_unknown_markers
-from chartgen.rewrite.fix import MAX_PASSES, apply_fix_to_data, report_unsafe_fix, report_unsafe_rollback
+from chartgen.rewrite.fix import MAX_PASSES, report_unsafe_fix, report_unsafe_rollback
 from chartgen.schema import removed
 from chartgen.values import merging, tree
 

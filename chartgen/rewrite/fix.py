@@ -1,28 +1,20 @@
-"""Apply the fixes of findings to the text of a values file.
-
-Only the affected lines change. Comments, order, quotes, indentation, line endings and a byte order mark are preserved.
-The result is parsed again, and a fix is skipped if it does not produce the expected values.
-"""
+"""Choose the fixes for a values file that suit its chart version and are safe for its releases, and describe them."""
 
 import difflib
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
 from functools import cache
-from typing import Any
 
-from yaml.error import YAMLError
-
-from chartgen import rules, schema, values
+from chartgen import schema, values
 from chartgen.compiler import checks, pipeline
 from chartgen.compiler.options import Options
-from chartgen.discovery import classify
-from chartgen.discovery.deployment import Deployment
-from chartgen.findings import Finding, Fix, KeyPath, Rejected, Span, flatten_findings, format_path, truncate_text
-from chartgen.rewrite import changed_defaults, safety, upgrade_steps, yaml_edits
+from chartgen.findings import Finding, Fix, KeyPath, Span, flatten_findings, format_path, truncate_text
+from chartgen.rewrite import safety, yaml_edits
+from chartgen.rewrite.apply import apply_fixes
 from chartgen.rewrite.safety import ReleaseContext
 from chartgen.schema import removed
 from chartgen.secrets.redact import redact_data, redact_preserving_lines
-from chartgen.values import files, merging, source, tree
+from chartgen.values import files, merging, source
 from chartgen.values.inputs import LoadedValues
 from chartgen.values.source import Source
 
@@ -215,59 +207,6 @@ def _adjust_removed_value_fixes(
     ]
 
 
-def migrate_values_text(
-    text: str,
-    name: str = "values.yaml",
-    others: Sequence[Source] | None = None,
-    *,
-    since: str | None = None,
-    likely_version: str | None = None,
-    convert: bool = True,
-    set_elsewhere: Collection[KeyPath] = (),
-    releases: Sequence[ReleaseContext] = (),
-    deployments: Sequence[Deployment] = (),
-) -> tuple[str, list[Finding], tuple[Finding, ...]]:
-    """Convert values written for chart version `since` to the current chart.
-
-    Return the new text, the findings for the values that were moved or removed, and the remaining findings, including
-    changed defaults. Without `since`, make only changes that affect no chart version. Without `convert`, keep what
-    chart `since` needs. It is an error if one of the file's `deployments` pins a chart that is too old for the result.
-    For the other arguments, see `fix_values_text`.
-    """
-    codes = {"removed-value", *(code for code in rules.index_rules() if code.startswith("removed-"))}
-    new_text, resolved, remaining = fix_values_text(
-        text,
-        name,
-        codes,
-        others,
-        since=since,
-        likely_version=likely_version,
-        set_elsewhere=set_elsewhere,
-        releases=releases,
-    )
-    if since is not None and convert:
-        new_text, converted, remaining = fix_values_text(
-            new_text, name, codes, others, since=since, convert=True, releases=releases
-        )
-        requirements = upgrade_steps.report_required_chart(converted, name, since, deployments)
-        resolved, remaining = [*resolved, *converted], (*remaining, *requirements)
-    old_user = values.merge_sources([*(others or ()), source.read_text(text, name)])
-    if old_user and (
-        classify.explain_not_values(old_user) or classify.classify_values(old_user, chosen=True).verdict == "other"
-    ):
-        # this chart's defaults are irrelevant to a file for another program or chart
-        return new_text, resolved, remaining
-    sources = [*(others or ()), source.read_text(new_text, name)]
-    if since is None:
-        return (
-            new_text,
-            resolved,
-            (*remaining, *changed_defaults.summarize_unset_defaults(values.merge_sources(sources))),
-        )
-    defaults = changed_defaults.report_default_changes(sources, old_user, since)
-    return new_text, resolved, (*remaining, *defaults, *upgrade_steps.describe_upgrade_steps(old_user, since))
-
-
 def _is_in_file(finding: Finding, name: str) -> bool:
     """Return whether a finding is located in this file or has no location."""
     spans = [span for part in (finding, *flatten_findings([finding])) for span in part.spans]
@@ -286,90 +225,8 @@ def _validate_without_limit(text: str, name: str, base_sources: Sequence[Source]
     return checks.find_schema_findings(effective, sources, limit=10**9)
 
 
-def apply_fixes(text: str, fixes: Sequence[Fix]) -> str:
-    """Apply fixes to YAML text, skipping any whose key is missing or whose new key already exists."""
-    bom = "\ufeff" if text.startswith("\ufeff") else ""
-    text = text.removeprefix("\ufeff")
-    # deeper keys first, because renaming a parent changes their paths
-    new_text = _apply_and_verify(text, sorted(fixes, key=lambda fix: -len(fix.path)))
-    return bom + (
-        yaml_edits.quote_plain_scalars(new_text) if new_text != text and yaml_edits.is_json_object(text) else new_text
-    )
-
-
 def format_unified_diff(before: str, after: str, name: str, *, context: int = 3) -> str:
     """Return the changes as a unified diff without secrets; empty if there are none."""
     before, after = redact_preserving_lines(before), redact_preserving_lines(after)
     lines = difflib.unified_diff(before.splitlines(True), after.splitlines(True), name, name, n=context)
     return "".join(line if line.endswith("\n") else f"{line}\n\\ No newline at end of file\n" for line in lines)
-
-
-def _apply_and_verify(text: str, fixes: Sequence[Fix]) -> str:
-    """Apply fixes and verify the result by parsing it. Bisect to skip only the fixes that fail."""
-    if not fixes:
-        return text
-    try:
-        # an alias shares its data with the anchor, and must not change along with it
-        expected = tree.copy_tree(source.read_text(text, "").data)
-        if all(apply_fix_to_data(expected, fix) for fix in fixes):
-            new_text = yaml_edits.edit_yaml(text, fixes)
-            if source.read_text(new_text, "").data == expected:
-                return new_text
-    except (Rejected, YAMLError, yaml_edits.NotEditable):
-        pass
-    if len(fixes) == 1:
-        return text
-    half = len(fixes) // 2
-    return _apply_and_verify(_apply_and_verify(text, fixes[:half]), fixes[half:])
-
-
-def apply_fix_to_data(data: Any, fix: Fix) -> bool:
-    """Apply a fix to parsed values. Return False if its key is missing or the new key already exists."""
-    parent, key = tree.get_value(data, fix.path[:-1]), fix.path[-1]
-    try:
-        value = parent[key]
-    except (IndexError, KeyError, TypeError):
-        return False
-    match fix.action:
-        case "replace":
-            parent[key] = fix.to
-            return True
-        case "rename":
-            if not isinstance(parent, dict) or fix.to in parent:
-                return False
-            parent[fix.to] = parent.pop(key)
-            return True
-        case "move":
-            is_inside = fix.to[: len(fix.path)] == fix.path
-            return not is_inside and _set_if_absent(data, fix.to, value) and _remove_entry(data, fix.path)
-        case "remove":
-            return _remove_entry(data, fix.path)
-        case "become":
-            return all(_set_if_absent(data, path, new_value) for path, new_value in fix.to) and _remove_entry(
-                data, fix.path
-            )
-
-
-def _set_if_absent(data: Any, path: KeyPath, value: Any) -> bool:
-    """Set a value unless the path has one. Return whether the path now holds that value."""
-    for key in path[:-1]:
-        if data.get(key) is None:
-            data[key] = {}
-        data = data[key]
-        if not isinstance(data, dict):
-            return False
-    return bool(data.setdefault(path[-1], value) == value)
-
-
-def _remove_entry(data: Any, path: KeyPath) -> bool:
-    """Remove an entry and any sections left empty, because an empty (null) section would remove its defaults."""
-    parents = [data]
-    for key in path[:-1]:
-        parents.append(parents[-1][key])
-    for parent, key in zip(reversed(parents), reversed(path), strict=True):
-        if not isinstance(parent, dict):
-            return False
-        del parent[key]
-        if parent:
-            break
-    return True

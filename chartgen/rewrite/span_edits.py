@@ -10,7 +10,7 @@ from textwrap import indent
 
 from chartgen.findings import Fix, Span
 from chartgen.rewrite import yaml_edits
-from chartgen.rewrite.fix import apply_fixes
+from chartgen.rewrite.apply import apply_fixes
 from chartgen.values import helm_scalar, tree
 from chartgen.values.source import Source
 

@@ -13,6 +13,7 @@ from typing import Any
 from chartgen import schema, values
 from chartgen.findings import Finding, Fix, KeyPath, Rejected
 from chartgen.rewrite import fix, yaml_edits
+from chartgen.rewrite.apply import apply_fixes
 from chartgen.rewrite.changed_defaults import get_chart_key, summarize_kept_defaults
 from chartgen.schema import chart_versions, removed
 from chartgen.values import merging, source, tree
@@ -55,7 +56,7 @@ def tidy_values_text(
     pinned = _find_pinned_defaults(data, base, lower, since)
     for path in pinned:
         base = tree.replace_value(base, path, _UNEQUAL)
-    new_text = fix.apply_fixes(text, [Fix("remove", path) for path in _find_redundant_paths(data, base, ())])
+    new_text = apply_fixes(text, [Fix("remove", path) for path in _find_redundant_paths(data, base, ())])
     remaining = tree.collect_leaves(source.read_text(new_text, "").data)
     dropped = [path for path in tree.collect_leaves(data) if path and path not in remaining]
     changes = []

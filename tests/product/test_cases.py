@@ -12,6 +12,7 @@ from chartgen import Rejected, compile, rules
 from chartgen.findings import format_path
 from chartgen.report import text as text_report
 from chartgen.rewrite import fix
+from chartgen.rewrite.migrate import migrate_values_text
 from chartgen.values import source
 from tests.support import engine
 from tests.support.checked import check_sources
@@ -95,7 +96,7 @@ def test_doubtful_values_compile_with_a_warning(path: Path) -> None:
 def test_migration_matches_the_case_and_is_idempotent(folder: Path) -> None:
     """Old values become `migrated.yaml`, and `report.txt` lists the changes and the remaining findings."""
     since = CHART_VERSIONS.get(folder.name)
-    after, done, left = fix.migrate_values_text(
+    after, done, left = migrate_values_text(
         fix.read_values_text(str(folder / "values.yaml")), "values.yaml", since=since
     )
     told = "".join(f"done: {one.message}; {one.hint}\n" for one in done) + "\n" + text_report.format_findings(left)
@@ -103,7 +104,7 @@ def test_migration_matches_the_case_and_is_idempotent(folder: Path) -> None:
         if UPDATE:
             (folder / name).write_text(text, encoding="utf-8")
         assert text == (folder / name).read_text(encoding="utf-8")
-    again, done, _ = fix.migrate_values_text(after, "values.yaml", since=since)
+    again, done, _ = migrate_values_text(after, "values.yaml", since=since)
     assert (again, done) == (after, [])
 
 

@@ -14,6 +14,7 @@ from hypothesis import strategies as st
 from chartgen import compile
 from chartgen.findings import Fix
 from chartgen.rewrite import fix
+from chartgen.rewrite.apply import apply_fixes
 from chartgen.values import source
 from tests.support.checked import check_sources
 from tests.support.commands import run_chartgen
@@ -32,7 +33,7 @@ client:
 
 def apply_safe_fixes(text: str) -> str:
     findings = check_sources([source.read_text(text, "values.yaml")]).findings
-    return fix.apply_fixes(text, [one.fix for one in findings if one.fix is not None])
+    return apply_fixes(text, [one.fix for one in findings if one.fix is not None])
 
 
 def test_safe_fixes_keep_comments_and_order() -> None:
@@ -124,7 +125,7 @@ def test_inapplicable_fix_does_not_block_others() -> None:
     text = "a: '1'\nb: &b '2'\nc: *b\nd: '4'\ne: {f: 1}\n"
     mends = [Fix("replace", (key,), 0) for key in "abcd"]
     mends += [Fix("rename", ("a",), "d"), Fix("move", ("e", "f"), ("g", "f"))]
-    assert fix.apply_fixes(text, mends) == "a: 0\nb: &b '2'\nc: *b\nd: 0\ng:\n  f: 1\n"
+    assert apply_fixes(text, mends) == "a: 0\nb: &b '2'\nc: *b\nd: 0\ng:\n  f: 1\n"
 
 
 def test_diff_option_writes_nothing(tmp_path: Path) -> None:
@@ -250,7 +251,7 @@ extra: *inject
 @pytest.mark.parametrize("mark", ["", "\ufeff"], ids=["plain", "with a mark"])
 @pytest.mark.parametrize("newline", ["\n", "\r\n"], ids=["lf", "crlf"])
 def test_only_affected_lines_change(newline: str, mark: str, title: str) -> None:
-    after = fix.apply_fixes(mark + (title + ODD).replace("\n", newline), MOVES)
+    after = apply_fixes(mark + (title + ODD).replace("\n", newline), MOVES)
     assert after.removeprefix(mark).replace(newline, "\n") == title + MOVED
     assert after.startswith(mark) and "\n" not in after.replace(newline, "")
 
@@ -269,12 +270,12 @@ def test_only_affected_lines_change(newline: str, mark: str, title: str) -> None
     ids=["anchor", "alias", "first of an item", "taken", "gone", "block", "name taken"],
 )
 def test_unsafe_edit_is_skipped(text: str, mend: Fix) -> None:
-    assert fix.apply_fixes(text, [mend]) == text
+    assert apply_fixes(text, [mend]) == text
 
 
 def test_emptied_section_is_removed() -> None:
     """An empty section is null, which would remove the defaults."""
-    assert fix.apply_fixes("a:\n  b:\n    c: 1\nd: 1\n", [Fix("remove", ("a", "b", "c"))]) == "d: 1\n"
+    assert apply_fixes("a:\n  b:\n    c: 1\nd: 1\n", [Fix("remove", ("a", "b", "c"))]) == "d: 1\n"
 
 
 VALUE = st.one_of(st.booleans(), st.integers(), st.none(), st.text("ab: #'\"|\n", max_size=6))
@@ -288,7 +289,7 @@ def test_move_is_atomic(tree: dict[str, Any], data: st.DataObject) -> None:
     text = yaml.dump(tree, indent=data.draw(st.integers(2, 4)), default_flow_style=data.draw(st.booleans()))
     path, target = (tuple(data.draw(st.lists(st.sampled_from("abcd"), min_size=1, max_size=3))) for _ in "ab")
     before = source.read_text(text, "v").data
-    after = source.read_text(fix.apply_fixes(text, [Fix("move", path, target)]), "v").data
+    after = source.read_text(apply_fixes(text, [Fix("move", path, target)]), "v").data
     if after != before:
         assert get_at_path(before, path) == get_at_path(after, target) and get_at_path(after, path) in (
             GONE,

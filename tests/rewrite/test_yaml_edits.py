@@ -4,6 +4,8 @@ import pytest
 
 from chartgen.findings import Fix, format_path
 from chartgen.rewrite import fix, tidy
+from chartgen.rewrite.apply import apply_fixes
+from chartgen.rewrite.migrate import migrate_values_text
 
 MESH = "connectInject:\n  enabled: true\n"
 CONTROLLER = MESH + "controller:\n  enabled: true\n"
@@ -27,15 +29,15 @@ def test_fix_removes_an_old_default_unless_it_overrides_another_file() -> None:
 
 
 def test_migrate_converts_only_with_a_chart_version() -> None:
-    assert fix.migrate_values_text(CONTROLLER)[0] == CONTROLLER
-    after, _, left = fix.migrate_values_text(CONTROLLER, since="0.49.8")
+    assert migrate_values_text(CONTROLLER)[0] == CONTROLLER
+    after, _, left = migrate_values_text(CONTROLLER, since="0.49.8")
     assert after == MESH
     assert "the converted values require chart 1.0.0 or later" in [finding.message for finding in left]
 
 
 def test_migrate_does_not_activate_a_value_that_the_chart_ignored() -> None:
     text = "client:\n  snapshotAgent:\n    enabled: true\n"
-    assert fix.migrate_values_text(text, since="1.6.3")[0] == text
+    assert migrate_values_text(text, since="1.6.3")[0] == text
 
 
 @pytest.mark.parametrize(
@@ -50,7 +52,7 @@ def test_migrate_does_not_activate_a_value_that_the_chart_ignored() -> None:
 def test_injector_default_is_reported_only_where_it_changes(text: str, since: str | None, is_reported: bool) -> None:
     changed = [
         format_path(finding.path)
-        for finding in fix.migrate_values_text(text, since=since)[2]
+        for finding in migrate_values_text(text, since=since)[2]
         if finding.code == "default-changed"
     ]
     assert ("connectInject.enabled" in changed) == is_reported
@@ -75,7 +77,7 @@ def test_tidy_keeps_defaults_that_depend_on_the_chart_version() -> None:
     ],
 )
 def test_edit_keeps_anchors_comments_and_aliased_values(before: str, change: Fix, after: str) -> None:
-    assert fix.apply_fixes(before, [change]) == after
+    assert apply_fixes(before, [change]) == after
 
 
 @pytest.mark.parametrize(

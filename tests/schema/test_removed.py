@@ -8,6 +8,8 @@ import yaml
 from chartgen import compile, schema
 from chartgen.findings import Finding, Fix, KeyPath, flatten_findings, format_path
 from chartgen.rewrite import fix
+from chartgen.rewrite.apply import apply_fixes
+from chartgen.rewrite.migrate import migrate_values_text
 from chartgen.schema import removed
 from chartgen.values import merging, source, tree
 from tests.support import old_values
@@ -147,7 +149,7 @@ def apply_removal_fixes(values: dict[str, Any]) -> dict[str, Any]:
         for one in flatten_findings([removed.report_removed_value(path, effective)])
         if one.fix
     ]
-    return dict(source.read_text(fix.apply_fixes(yaml.safe_dump(values), mends), "v").data)
+    return dict(source.read_text(apply_fixes(yaml.safe_dump(values), mends), "v").data)
 
 
 # the other values that an old value needs to take effect, in old and current form
@@ -284,13 +286,13 @@ def test_file_with_every_removed_value_is_migrated_or_reported() -> None:
         for key in path[:-1]:
             node = node.setdefault(key, {})
         node[path[-1]] = "x"
-    after, done, left = fix.migrate_values_text(yaml.dump(values))
+    after, done, left = migrate_values_text(yaml.dump(values))
     told = {one.path for one in flatten_findings((*done, *left)) if one.code.startswith("removed-")}
     assert [path for path in leaves if not any(path[: len(place)] == place for place in told)] == []
     assert {one.path for one in flatten_findings(left) if one.code.startswith("removed-")} == {
         path for path in told if path not in {one.path for one in done}
     }
-    assert fix.migrate_values_text(after)[:2] == (after, [])
+    assert migrate_values_text(after)[:2] == (after, [])
 
 
 @pytest.mark.slow
@@ -361,5 +363,5 @@ def test_removed_value_with_an_effect_is_an_error() -> None:
 def test_changed_defaults_are_not_reported_for_other_files() -> None:
     """An Argo CD Application or another chart's values do not rely on them."""
     for text in ("apiVersion: argoproj.io/v1alpha1\nkind: Application\n", "master: {}\nreplica: {}\nsentinel: {}\n"):
-        (finding,) = fix.migrate_values_text(text)[2]
+        (finding,) = migrate_values_text(text)[2]
         assert finding.code in ("object-as-values", "values-of-another-chart")

@@ -26,7 +26,7 @@ def find_upgrade_path(version: str, *, enterprise: bool = False, consul: str | N
     """
     versions = chart_versions.list_chart_versions()
     if consul is not None:
-        versions = [other for other in versions if _get_consul_minor(other) <= parse_version_number(consul)[:2]]
+        versions = tuple(other for other in versions if _get_consul_minor(other) <= parse_version_number(consul)[:2])
     later = [other for other in versions if parse_version_number(other) > parse_version_number(version)]
     newest_by_consul = {_get_consul_minor(other): other for other in later}
     stops = upgrade_path.plan_upgrade_path(

@@ -1,12 +1,10 @@
 """Load a helmfile for one environment: its YAML documents, bases, environment values and nested helmfiles."""
 
-import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
-from itertools import pairwise
 from typing import Any
 
-from chartgen.discovery.documents import AssembledDocument
+from chartgen.discovery.documents import AssembledDocument, find_document_ranges
 from chartgen.discovery.gitops.patches import merge_nodes
 from chartgen.discovery.gitops.substitution import replace_matches
 from chartgen.discovery.gitops.templates import expand_template
@@ -57,7 +55,7 @@ class HelmfileState:
         segments = read_segments(self.repository, name)
         if name.endswith(".gotmpl"):
             segments = expand_template(segments, self.build_context(release))
-        return mark_secret_references_unknown(segments)
+        return _mark_secret_references_unknown(segments)
 
     def read_values(self, entries: Iterable[YamlCursor]) -> Iterator[YamlCursor]:
         """Yield the map for each entry of a helmfile `values` list, reading the entries that are file paths."""
@@ -73,8 +71,7 @@ class HelmfileState:
         """Load a helmfile's documents and bases. Each document is rendered with the values loaded before it."""
         self._merge_values()
         file = TextFile(name, self.repository.read_text(name) or "")
-        starts = [match.start() for match in re.finditer(r"(?m)^---[ \t]*$", file.text)]
-        for start, end in pairwise([0, *starts, len(file.text)]):
+        for start, end in find_document_ranges(file.text):
             segments = file.make_segments(start, end)
             part = self._render_document(name, segments)
             for base in (base for path in part.get("bases").items for base in self.resolve_files(path)):
@@ -88,7 +85,7 @@ class HelmfileState:
 
     def _render_document(self, name: str, segments: list[Segment]) -> YamlCursor:
         return YamlCursor(
-            AssembledDocument(name, mark_secret_references_unknown(expand_template(segments, self.build_context())))
+            AssembledDocument(name, _mark_secret_references_unknown(expand_template(segments, self.build_context())))
         )
 
     def _merge_values(self) -> None:
@@ -120,7 +117,7 @@ def load_states(
                 yield from load_states(repository, nested, environment, values, (*parents, name))
 
 
-def mark_secret_references_unknown(segments: Iterable[Segment]) -> list[Segment]:
+def _mark_secret_references_unknown(segments: Iterable[Segment]) -> list[Segment]:
     """Make references such as `ref+vault://path` unknown. helmfile resolves them in all values."""
     pattern = r"""(?:secret)?ref\+\w+://[^\s"']*"""
     return replace_matches(

@@ -3,9 +3,9 @@
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
-from itertools import pairwise
 
-from chartgen.discovery.documents import AssembledDocument
+from chartgen.discovery.declarations import YAML_SUFFIXES
+from chartgen.discovery.documents import AssembledDocument, find_document_ranges
 from chartgen.discovery.gitops.template_functions import UNKNOWN
 from chartgen.discovery.gitops.templates import expand_template
 from chartgen.discovery.repository import Repository, get_directory
@@ -13,7 +13,6 @@ from chartgen.discovery.segments import TextFile
 from chartgen.discovery.yaml_nodes import YamlCursor
 from chartgen.findings import Finding, Span
 
-YAML_SUFFIXES = (".yaml", ".yml")
 _TEMPLATE_SYNTAX = r"\{\{|\{%|[$%]\{|<%"
 
 
@@ -80,8 +79,7 @@ class ManifestReader:
         is_chart_template = self.repository.is_file(f"{get_directory(get_directory(name))}/Chart.yaml") and (
             get_directory(name).endswith("templates")
         )
-        starts = [match.start() for match in re.finditer(r"(?m)^---(?=\s|$)", file.text)]
-        for start, end in pairwise([0, *starts, len(file.text)]):
+        for start, end in find_document_ranges(file.text):
             text = file.text[start:end]
             if not self._kind_pattern.search(text):
                 continue

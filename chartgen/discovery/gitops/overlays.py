@@ -6,7 +6,7 @@ from dataclasses import replace
 from itertools import takewhile
 from pathlib import PurePosixPath
 
-from chartgen.discovery.declarations import KUSTOMIZATION_NAMES
+from chartgen.discovery.declarations import KUSTOMIZATION_NAMES, YAML_SUFFIXES
 from chartgen.discovery.documents import parse_documents
 from chartgen.discovery.gitops.kubernetes_objects import KubernetesObject, ManifestReader
 from chartgen.discovery.gitops.patches import apply_json_patch, merge_nodes, set_field
@@ -63,7 +63,7 @@ class OverlayBuilder:
         prefix = "" if directory == "." else f"{directory}/"
         resources = {}
         for name in self._repository.files:
-            if name.startswith(prefix) and name.endswith((".yaml", ".yml")):
+            if name.startswith(prefix) and name.endswith(YAML_SUFFIXES):
                 parents = map(str, reversed(PurePosixPath(name).parents))
                 nested = (parent for parent in parents if parent.startswith(prefix) and parent in self._kustomizations)
                 resources[next(nested, name)] = True

@@ -11,8 +11,6 @@ from chartgen.discovery.terraform.text import RedactedTextFile
 from chartgen.findings import Finding, Span
 
 _SUFFIXES = (".tf", ".tofu")
-# where Terraform and Terragrunt keep their copies of other repositories' modules
-_CACHE_DIRECTORIES = frozenset((".terraform", ".terragrunt-cache"))
 _LOCAL_SOURCE = re.compile(r'"(\.\.?(?:/[^"$]*)?)"')
 
 
@@ -104,11 +102,11 @@ class Configuration:
         """Map each module that declares a `helm_release`, or calls such a module, to its callers. All are directories."""
         # a text search narrows down which directories need parsing
         candidates = defaultdict(set)
-        for name in self._find_files("module"):
+        for name in self.repository.find_files(_SUFFIXES, "module"):
             for match in re.finditer(rf"source\s*=\s*{_LOCAL_SOURCE.pattern}", self.repository.read_text(name) or ""):
                 candidates[self.repository.resolve(get_directory(name), match[1])].add(get_directory(name))
         callers: dict[str, set[str]] = {}
-        pending = [get_directory(name) for name in self._find_files("helm_release")]
+        pending = [get_directory(name) for name in self.repository.find_files(_SUFFIXES, "helm_release")]
         while pending:
             directory = pending.pop()
             if directory not in callers:
@@ -116,10 +114,6 @@ class Configuration:
                 callers[directory] = {other for other in others if self._is_caller_of(other, directory)}
                 pending += sorted(callers[directory])
         return callers
-
-    def _find_files(self, word: str) -> list[str]:
-        names = self.repository.find_files(_SUFFIXES, word)
-        return [name for name in names if _CACHE_DIRECTORIES.isdisjoint(name.split("/"))]
 
     def _is_caller_of(self, caller: str, directory: str) -> bool:
         calls = self.load_module(caller).select_blocks("module")

@@ -33,7 +33,7 @@ def evaluate_expression(node: HclNode, scope: Scope) -> Value:
         return Value(error.opaque, node.location)
 
 
-def get_item(collection: Value, key: Value, location: Location) -> Value:
+def _get_item(collection: Value, key: Value, location: Location) -> Value:
     """Return an attribute of an object, or an item of a list. Raise `NotKnownError` if there is none."""
     if isinstance(collection.data, Opaque) and collection.data.get_attribute:
         return collection.data.get_attribute(key.as_string(), location)
@@ -73,7 +73,7 @@ def _apply_accessors(value: Value, steps: Sequence[HclNode], scope: Scope, locat
 def _apply_accessor(value: Value, step: HclNode, scope: Scope, location: Location) -> Value:
     """Apply one attribute access, index or splat to a value."""
     if step.type == "get_attr":
-        return get_item(value, make_string(step.children[-1].text, step.location), location)
+        return _get_item(value, make_string(step.children[-1].text, step.location), location)
     if step.type == "index":
         # `list.0` is the legacy form of `list[0]`
         expressions = step.children[0].select("expression")
@@ -82,7 +82,7 @@ def _apply_accessor(value: Value, step: HclNode, scope: Scope, location: Locatio
             if expressions
             else make_string(step.text.strip(". "), step.location)
         )
-        return get_item(value, key, location)
+        return _get_item(value, key, location)
     if step.type != "splat" or value.reason:
         raise NotKnownError(value.reason or "chartgen does not evaluate this kind of expression")
     items = value.data if isinstance(value.data, list) else [] if value.data is None else [value]

@@ -4,9 +4,10 @@ import re
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 
+from chartgen.discovery.segments import LINE
 from chartgen.discovery.terraform import encoding
 from chartgen.discovery.terraform.scope import Function
-from chartgen.discovery.terraform.text import LINE, Location, Text
+from chartgen.discovery.terraform.text import Location, Text
 from chartgen.discovery.terraform.value import (
     MAX_SIZE,
     Entry,

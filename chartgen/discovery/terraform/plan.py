@@ -9,7 +9,7 @@ from typing import Any
 
 from chartgen.discovery.deployment import Discovery
 from chartgen.discovery.repository import Repository, get_directory
-from chartgen.discovery.terraform.releases import ARGUMENTS, TerraformRelease, build_deployment, identify_chart
+from chartgen.discovery.terraform.releases import ARGUMENTS, TerraformRelease, build_direct_deployment
 from chartgen.discovery.terraform.text import Location, RedactedTextFile
 from chartgen.discovery.terraform.value import Value, make_object, make_string, make_unknown
 from chartgen.values import tree
@@ -28,7 +28,7 @@ def read_plan(repository: Repository, name: str, text: str) -> Discovery | None:
         return None
     changes = plan.get("resource_changes")
     releases = filter(None, (_read_release(name, change) for change in (changes if isinstance(changes, list) else ())))
-    deployments = (build_deployment(repository, release, identify_chart(repository, release)) for release in releases)
+    deployments = (build_direct_deployment(repository, release) for release in releases)
     return Discovery(tuple(filter(None, deployments)))
 
 

@@ -84,12 +84,11 @@ class _ReleaseCollector:
         release = TerraformRelease(
             address, block.location, _evaluate_arguments(block, instance.scope), workspace.directory
         )
-        identity = identify_chart(repository, release)
-        if deployments := build_deployments(repository, release, identity):
+        if deployments := build_deployments(repository, release):
             files = workspace.reads.files.union(*(ancestor.files.names for ancestor in module.lineage))
             findings = tuple(_report_missing_files(workspace.reads))
             self.deployments += (replace(item, files=item.files | files, findings=findings) for item in deployments)
-        elif identity.kind != "uncertain" and release.get_string("chart"):
+        elif identify_chart(repository, release).kind != "uncertain" and release.get_string("chart"):
             self.foreign_files |= workspace.reads.files
 
 

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from chartgen.discovery import charts
 from chartgen.discovery.charts import ChartIdentity
@@ -52,7 +52,7 @@ def identify_chart(repository: Repository, release: TerraformRelease) -> ChartId
     if source is not None and not source.startswith((".", "/")):
         return charts.identify_remote_chart(chart, source)
     path = f"{source}/{chart}" if source else chart
-    directory = find_chart_directory(repository, release)
+    directory = _find_chart_directory(repository, release)
     if directory and (identity := charts.identify_local_chart(repository, directory)):
         return identity
     if directory and _is_compiled_archive(repository, directory):
@@ -69,7 +69,7 @@ def _is_compiled_archive(repository: Repository, name: str) -> bool:
     return archive is not None and charts.identify_local_chart(repository, archive[1]) == ChartIdentity("compiled")
 
 
-def find_chart_directory(repository: Repository, release: TerraformRelease) -> str | None:
+def _find_chart_directory(repository: Repository, release: TerraformRelease) -> str | None:
     """Return the path of a release's local chart, which need not exist, or None for a remote chart."""
     chart, source = release.get_string("chart"), release.get_string("repository")
     is_source_unknown = "repository" in release.arguments and release.arguments["repository"].reason
@@ -78,38 +78,38 @@ def find_chart_directory(repository: Repository, release: TerraformRelease) -> s
     return repository.resolve(release.directory, f"{source}/{chart}" if source else chart)
 
 
-def build_deployments(repository: Repository, release: TerraformRelease, identity: ChartIdentity) -> list[Deployment]:
+def build_deployments(repository: Repository, release: TerraformRelease) -> list[Deployment]:
     """Return the Consul deployments of a `helm_release`. A local umbrella chart can produce several."""
-    directory = find_chart_directory(repository, release)
+    directory = _find_chart_directory(repository, release)
     if directory is None or not can_contain_consul(repository, directory):
-        deployment = build_deployment(repository, release, identity)
+        deployment = build_direct_deployment(repository, release)
         return [deployment] if deployment else []
-    declared = build_deployment(repository, release, ChartIdentity("official"))
-    return (
-        [use.fill_deployment(declared) for use in find_chart_uses(repository, directory, declared.layers)]
-        if declared
-        else []
-    )
+    declared = _build_deployment(repository, release)
+    return [use.fill_deployment(declared) for use in find_chart_uses(repository, directory, declared.layers)]
 
 
-def build_deployment(repository: Repository, release: TerraformRelease, identity: ChartIdentity) -> Deployment | None:
-    """Return the deployment of a release, or None if the release does not install HashiCorp's chart."""
+def build_direct_deployment(repository: Repository, release: TerraformRelease) -> Deployment | None:
+    """Return the deployment of a release whose chart is HashiCorp's chart itself, or None for any other release."""
+    identity = identify_chart(repository, release)
     if identity.kind in ("other", "compiled"):
         return None
-    layers = _build_layers(repository, release)
-    if not charts.is_consul_release(repository, identity, layers):
-        return None
-    version, version_span = identity.version, identity.version_span
-    if version is None and (pin := release.arguments.get("version")) is not None:
-        version = charts.normalize_version(release.get_string("version"))
-        version_span = pin.location.to_span() if version or pin.reason else None
+    deployment = _build_deployment(repository, release)
+    if identity.version is not None:
+        deployment = replace(deployment, chart_version=identity.version, chart_version_span=identity.version_span)
+    return deployment if charts.is_consul_release(repository, identity, deployment.layers) else None
+
+
+def _build_deployment(repository: Repository, release: TerraformRelease) -> Deployment:
+    """Return the deployment that a release's arguments describe, whichever chart it installs."""
+    layers, pin = _build_layers(repository, release), release.arguments.get("version")
+    version = charts.normalize_version(release.get_string("version"))
     return Deployment(
         "terraform",
         release.address,
         release.location.to_span(),
         layers,
         chart_version=version,
-        chart_version_span=version_span,
+        chart_version_span=pin.location.to_span() if pin is not None and (version or pin.reason) else None,
         release=release.get_string("name"),
         namespace=release.get_string("namespace"),
     )

@@ -9,9 +9,10 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import TypeAlias
 
+from chartgen.discovery.segments import LINE
 from chartgen.discovery.terraform.scope import Scope
 from chartgen.discovery.terraform.syntax import HclNode
-from chartgen.discovery.terraform.text import LINE, Guard, Location, Piece, Text
+from chartgen.discovery.terraform.text import Guard, Location, Piece, Text
 from chartgen.discovery.terraform.value import MAX_SIZE, Entry, NotKnownError, Value, make_unknown
 
 Evaluate: TypeAlias = Callable[[HclNode, Scope], Value]

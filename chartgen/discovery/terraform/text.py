@@ -2,13 +2,12 @@
 
 import bisect
 import itertools
-import re
 from collections.abc import Iterable
 from dataclasses import dataclass
 from functools import cached_property
 from typing import NamedTuple
 
-from chartgen.discovery.segments import Segment, TextFile
+from chartgen.discovery.segments import LINE, Segment, TextFile
 from chartgen.findings import Span
 
 
@@ -74,7 +73,6 @@ class Piece(NamedTuple):
 
 # the text of an unknown piece: a plain YAML scalar that nobody writes
 UNKNOWN_TEXT = "chartgen0unknown0text"
-LINE = re.compile(r"[^\n]*\n|[^\n]+")
 
 
 @dataclass(frozen=True)
