@@ -118,6 +118,9 @@ def _find_redundant_paths(data: Mapping[str, Any], base: Mapping[str, Any], path
 
 def _sort_sections(text: str) -> str:
     """Sort the sections and their comments in schema order. Return the text unchanged if that is unsafe."""
+    if text.startswith("\ufeff"):
+        # the parser's offsets do not count a byte order mark
+        return "\ufeff" + _sort_sections(text[1:])
     root = yaml_edits.compose_nodes(text)
     if root is None or root.id != "mapping" or root.flow_style or not root.value:
         return text

@@ -19,6 +19,8 @@ _COMMENT = re.compile(r"[ \t]*#")
 # a node's anchor or tag, with the space and comments after it
 _PROPERTY = re.compile(r"([&!][^\s,\[\]{}]*)((?:\s+#.*)*\s*)")
 
+_JSON_LITERAL = re.compile(r"true|false|null|-?\d+(?:\.\d+)?(?:[eE][-+]?\d+)?")
+
 
 class NotEditable(Exception):
     """Raised when the text uses YAML that cannot be edited safely, such as an alias or `- key:`."""
@@ -337,8 +339,7 @@ def is_json_object(text: str) -> bool:
 
 def quote_plain_scalars(text: str) -> str:
     """Quote all unquoted keys and strings, so that an edited JSON file remains JSON."""
-    for event in reversed([*yaml.parse(text)]):
-        is_plain = isinstance(event, yaml.ScalarEvent) and event.style is None
-        if is_plain and not re.fullmatch(r"true|false|null|-?[0-9.]+", event.value):
+    for event in reversed([*yaml.parse(text, YamlLoader)]):
+        if isinstance(event, yaml.ScalarEvent) and not event.style and not _JSON_LITERAL.fullmatch(event.value):
             text = _splice(text, event.start_mark.index, event.end_mark.index, json.dumps(event.value))
     return text

@@ -336,3 +336,10 @@ def test_json_file_stays_json() -> None:
         "connectInject": {"apiGateway": {"managedGatewayClass": {"serviceType": "NodePort"}}},
     }
     assert fix.format_unified_diff(text, after, "values.json").endswith("\n }\n\\ No newline at end of file\n")
+
+
+@pytest.mark.parametrize(
+    "text", ['{\n\t"ui": {\n\t\t"enabld": true\n\t}\n}\n', '{"ui": {"enabld": true}, "a": [1e-1, -2E3]}']
+)
+def test_tabs_and_numbers_in_json_are_preserved(text: str) -> None:
+    assert apply_fixes(text, [Fix("rename", ("ui", "enabld"), "enabled")]) == text.replace("enabld", "enabled")

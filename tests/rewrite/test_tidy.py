@@ -127,3 +127,9 @@ def test_tidied_values_build_an_identical_chart(example: Path, tmp_path: Path) -
     after, _, _ = tidy.tidy_values_text(example.read_text(encoding="utf-8"), example.name, ordered=True)
     (tmp_path / example.name).write_text(after, encoding="utf-8")
     assert chartgen.compile(tmp_path / example.name).archive() == compiled.get_chart(example).archive()
+
+
+def test_sections_after_a_byte_order_mark_are_sorted() -> None:
+    first, second = "global:\n  name: mesh\n", "ui:\n  enabled: false\n"
+    text, _, _ = tidy.tidy_values_text(f"\ufeff{second}{first}", "values.yaml", ordered=True)
+    assert text == f"\ufeff{first}{second}"
