@@ -1,33 +1,26 @@
 """The `check` command."""
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import click
 
-from chartgen import schema
 from chartgen.cli import check_paths
 from chartgen.cli import options as common
 from chartgen.cli.chart_options import ChartSelection, chart_options, is_project_run
+from chartgen.cli.check_values import check_values_files
 from chartgen.cli.command import command
 from chartgen.cli.exit_codes import USAGE_ERROR, get_exit_code
 from chartgen.cli.output import Output
-from chartgen.compiler import pipeline
 from chartgen.compiler.options import Options
 from chartgen.discovery.compiled_charts import is_chart_argument
-from chartgen.findings import Finding, Span, flatten_findings
-from chartgen.project import BuildFile
+from chartgen.findings import Finding, flatten_findings
 from chartgen.project.targets import TargetFinder
-from chartgen.report import text
-from chartgen.report.finding import attach_fallback_locations
 from chartgen.report.formats import FORMATS
-from chartgen.values.files import cache_pipes, get_display_name, is_empty_pipe
-from chartgen.values.inputs import LoadedValues, ValuesArguments
-
-if TYPE_CHECKING:
-    from chartgen.cli.manifest_results import ManifestResults
+from chartgen.values.files import cache_pipes
+from chartgen.values.inputs import ValuesArguments
 
 
 def _validate_chart_version(_: click.Context, __: click.Parameter, text: str | None) -> str | None:
@@ -129,78 +122,24 @@ def check(
                 paths, inputs, read_build_file, output, skip_others=skip_others
             )
             options = Options(**compiling._asdict(), selection=build_file.selection, chart_version=chart_version)
-            findings, finder = [*subjects.findings], TargetFinder(build_file)
-            groups = _list_values_groups(subjects, inputs) if paths else [inputs]
-            check_inputs = _choose_file_checker(paths, subjects, output)
-            for group in groups:
-                candidates = tuple(finder.inspect_files(group.files))
-                file_findings = check_inputs(group, options.with_target_candidates(*candidates))
-                is_compiled = any(candidate.consul for candidate in candidates)
-                findings += file_findings if is_compiled else _adapt_hints_to_deployments(file_findings, subjects)
+            checked = [*check_values_files(subjects, paths, inputs, options, TargetFinder(build_file), output)]
             deployment_findings, entries, unknown_count = _check_deployments(subjects, inputs, options, output)
-            manifests = _check_manifests(subjects, paths, inputs, options, build_file)
+            manifests = None
+            if subjects.has_manifests:
+                # imported lazily: a plain values file has no manifests
+                from chartgen.cli.check_manifests import check_subject_manifests
+
+                manifests = check_subject_manifests(subjects, checked, inputs, options, build_file)
+    findings = [*subjects.findings, *(finding for values in checked for finding in values.findings)]
     findings += (*deployment_findings, *(manifests.findings if manifests else ()))
     advisories = manifests.advisories if manifests else ()
     output.write_check_report((*findings, *advisories), entries, manifests.serialize() if manifests else None)
     if output.format == "text" and (subjects.files or entries or findings or manifests or not skip_others):
         if manifests:
             manifests.print_summary(output)
-        has_values = bool(groups or entries or any(project.builds for project in subjects.projects))
+        has_values = bool(checked or entries or any(project.builds for project in subjects.projects))
         _print_check_summary(findings, subjects, unknown_count, output, has_values=has_values or not manifests)
     return USAGE_ERROR if subjects.is_empty else get_exit_code(findings, fail_level)
-
-
-def _list_values_groups(subjects: check_paths.CheckSubjects, inputs: ValuesArguments) -> list[ValuesArguments]:
-    """Return each values file merged over `inputs`, or `inputs` alone if the other arguments are only manifests."""
-    has_other_values = subjects.files or subjects.deployments or subjects.charts
-    if subjects.has_manifests and inputs != ValuesArguments() and not has_other_values:
-        return [inputs]
-    return [inputs._replace(files=(*inputs.files, file)) for file in subjects.files]
-
-
-def _check_manifests(
-    subjects: check_paths.CheckSubjects,
-    paths: Sequence[str],
-    inputs: ValuesArguments,
-    options: Options,
-    build_file: BuildFile,
-) -> "ManifestResults | None":
-    if not subjects.has_manifests:
-        return None
-    # imported lazily: a plain values file has no manifests
-    from chartgen.cli import check_manifests
-
-    return check_manifests.check_subject_manifests(subjects, paths, inputs, options, build_file)
-
-
-def _choose_file_checker(
-    paths: Sequence[str], subjects: check_paths.CheckSubjects, output: Output
-) -> Callable[[ValuesArguments, Options], list[Finding]]:
-    """Return the function that checks a values file. It assumes less about a file that the user did not pass."""
-    check_inputs, discovered = partial(_check_inputs, output=output, paths=paths), {*subjects.files} - {*paths}
-    if not discovered:
-        return check_inputs
-    # imported lazily: only a search discovers files
-    from chartgen.cli.check_discovered import DiscoveredFileChecker
-
-    checker = DiscoveredFileChecker(subjects.snapshots)
-
-    def check_file(inputs: ValuesArguments, options: Options) -> list[Finding]:
-        if inputs.files[-1] not in discovered:
-            return check_inputs(inputs, options)
-        return checker.check(inputs.files[-1], inputs.load_inputs().sources, partial(check_inputs, inputs), options)
-
-    return check_file
-
-
-def _adapt_hints_to_deployments(findings: list[Finding], subjects: check_paths.CheckSubjects) -> list[Finding]:
-    """If deployments were found, replace hints about building with a hint to pass --chart-version."""
-    if not subjects.deployments:
-        return findings
-    # imported lazily: a plain values file is no deployment
-    from chartgen.cli import check_deployments
-
-    return [*check_deployments.suggest_chart_version(findings)]
 
 
 def _check_deployments(
@@ -224,39 +163,6 @@ def _write_report_on_failure(output: Output) -> Iterator[None]:
         if output.file is not None or output.format != "text":
             output.write_check_report([Finding("nothing-checked", str(error))])
         raise
-
-
-def _check_inputs(inputs: ValuesArguments, options: Options, output: Output, paths: Sequence[str]) -> list[Finding]:
-    """Validate the merged values files and flags in `inputs`, and return the findings.
-
-    An empty pipe is an error if it is one of the positional `paths` or the only input, but not as one -f layer of several.
-    """
-    loaded = inputs.load_inputs()
-    is_positional = bool(inputs.files) and inputs.files[-1] in paths
-    required = inputs.files[-1:] if is_positional else () if inputs.flags else inputs.files
-    if required and not loaded.findings and all(map(is_empty_pipe, required)):
-        name, hint = (
-            get_display_name(required[0]),
-            "check the command that feeds the pipe; to use the defaults, pass `{}`",
-        )
-        return [Finding("nothing-checked", f"{name} is empty", spans=(Span(name, 0, 0),), hint=hint)]
-    findings = [
-        finding for part in _split_by_subchart(loaded) for finding in pipeline.run_pipeline(part, options).findings
-    ]
-    names = [*inputs.files, *(f"--{kind} {value}" for kind, value in inputs.flags)]
-    output.detail(f"checked {', '.join(names)}: {text.format_severity_counts(findings) or 'no findings'}")
-    return attach_fallback_locations(findings, inputs.files)
-
-
-def _split_by_subchart(loaded: LoadedValues) -> list[LoadedValues]:
-    """Split a parent chart's values into one set per Consul subchart. Return other values unchanged."""
-    file_keys = (source.data.keys() - {"global"} for source in loaded.sources if not source.edits)
-    if any(keys and keys <= schema.load_defaults().keys() for keys in file_keys):
-        return [loaded]
-    # imported lazily: a file that has only the Consul chart's own keys needs no classification
-    from chartgen.discovery import parent_values
-
-    return parent_values.split_by_subchart(loaded)
 
 
 def _print_check_summary(

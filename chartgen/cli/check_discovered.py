@@ -21,22 +21,22 @@ class DiscoveredFileChecker:
 
     def check(
         self, name: str, sources: Sequence[Source], run_check: Callable[[Options], Sequence[Finding]], options: Options
-    ) -> list[Finding]:
-        """Return the findings of `run_check` for a file. A version in `options` overrides the repository's pins."""
+    ) -> tuple[Options, list[Finding]]:
+        """Return `options` with the chart version that fits a file, and the findings of `run_check` for it.
+
+        A version in `options` overrides the repository's pins.
+        """
+
+        def apply_pin(pin: VersionPin | None) -> Options:
+            return options._replace(chart_version=pin.version, chart_version_span=pin.span) if pin else options
 
         def check_against(pin: VersionPin | None) -> list[Finding]:
-            pinned = options._replace(chart_version=pin.version, chart_version_span=pin.span) if pin else options
-            return discovered_files.excuse_placeholders(name, run_check(pinned), sources)
+            return discovered_files.excuse_placeholders(name, run_check(apply_pin(pin)), sources)
 
-        if not _has_version(options):
-            return discovered_files.check_with_pins(name, check_against, *self._find_pins(name))
-        return check_against(None)
-
-    def apply_pin(self, name: str, run_check: Callable[[Options], list[Finding]], options: Options) -> Options:
-        """Return `options` with the chart version that the repository pins for a file, unless they have a version."""
         if _has_version(options):
-            return options
-        return options._replace(chart_version=self.find_script_version(name) or self.guess_version(name, run_check))
+            return options, check_against(None)
+        pin, findings = discovered_files.check_with_pins(name, check_against, *self._find_pins(name))
+        return apply_pin(pin), findings
 
     def find_script_version(self, name: str) -> str | None:
         """Return the oldest chart version of the commands that pass a file, or None unless each states one."""

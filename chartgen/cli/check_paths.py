@@ -56,13 +56,18 @@ def resolve_check_subjects(
     """
     directories = [path for path in paths if path and Path(path).is_dir()]
     contents = {path: _read_file_or_empty(path) for path in paths if path not in directories}
+    texts = {
+        path: content.decode(files.detect_encoding(content), errors="replace") for path, content in contents.items()
+    }
     plans = [path for path, content in contents.items() if declarations.is_terraform_plan(content)]
     declaring = [
         path
         for path, content in contents.items()
         if content and not files.is_pipe(path) and (skip_others or declarations.can_declare_deployment(path, content))
     ]
-    if not (directories or plans or declaring or skip_others or any(map(_can_hold_objects, contents.values()))):
+    if not (
+        directories or plans or declaring or skip_others or any(map(declarations.can_hold_objects, texts.values()))
+    ):
         return CheckSubjects(paths)
     # imported lazily: checking a plain values file needs neither a search nor the readers
     from chartgen.cli import check_directories, deployment_search, manifest_paths
@@ -79,7 +84,9 @@ def resolve_check_subjects(
     remaining = [path for path in paths if path not in handled]
     # a hook passes the changed files of all charts and applications, and most commits touch none of Consul's
     manifests = (
-        [] if skip_others else manifest_paths.select_manifest_files(path for path in remaining if path in contents)
+        []
+        if skip_others
+        else manifest_paths.select_manifest_files({path: texts[path] for path in remaining if path in texts})
     )
     candidates = (
         []
@@ -127,10 +134,6 @@ def _report_empty_directory(path: str) -> Finding:
     hint = "check the command that writes the files, or omit the directory"
     # only a warning, because the other inputs were checked and existing jobs pass such directories
     return Finding("nothing-checked", f"the directory {path} is empty", "unwise", spans=(Span(path, 0, 0),), hint=hint)
-
-
-def _can_hold_objects(content: bytes) -> bool:
-    return declarations.can_hold_objects(content.decode(files.detect_encoding(content), errors="replace"))
 
 
 def _read_file_or_empty(path: str) -> bytes:

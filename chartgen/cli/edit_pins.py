@@ -41,7 +41,7 @@ class PinnedFileChecker:
         """Return the findings that `check` reports for an undeclared file with this text."""
         loaded = LoadedValues((source.read_text(text, name),))
         with self._context.use_consul(text, name):
-            return self._checker.check(name, loaded.sources, lambda pinned: _check_values(loaded, pinned), options)
+            return self._checker.check(name, loaded.sources, lambda pinned: _check_values(loaded, pinned), options)[1]
 
     def check_against_pin(self, text: str, name: str) -> list[Finding] | None:
         """Return the findings in a file with this text for its pinned chart version, or None if nothing pins one."""

@@ -1,6 +1,6 @@
 """Decide which arguments of `check` are manifests, and find the manifests in the directories that it searches."""
 
-from collections.abc import Callable, Collection, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
@@ -18,12 +18,11 @@ class DiscoveredManifests(NamedTuple):
     names: Sequence[str]
 
 
-def select_manifest_files(paths: Iterable[str]) -> list[str]:
+def select_manifest_files(texts: Mapping[str, str]) -> list[str]:
     """Return the files that hold Kubernetes objects, unless all of them belong to Consul itself or to its deployment.
 
     Such files, as the output of `helm get manifest`, were more likely passed in place of values.
     """
-    texts = {path: _read_text(path) for path in paths}
     candidates = [path for path, text in texts.items() if declarations.can_hold_objects(text)]
     if not candidates:
         return []

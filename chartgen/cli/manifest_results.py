@@ -8,10 +8,10 @@ from typing import Any
 
 from chartgen.cli.output import Output
 from chartgen.compiler import mesh_findings
+from chartgen.compiler.mesh_findings import Pairing
 from chartgen.compiler.selection import Selection
 from chartgen.findings import Finding, apply_strictness, truncate_text
 from chartgen.mesh import files as manifest_files
-from chartgen.mesh.context import Installation
 from chartgen.mesh.loader import ManifestSet
 from chartgen.project import BuildFile
 from chartgen.project import manifests as project_manifests
@@ -32,16 +32,16 @@ class ManifestResults:
     templates: dict[str, None] = field(default_factory=dict)
     skipped_checks: set[str] = field(default_factory=set)
     has_values: bool = False
-    # the files with the values that a search found, which may be unrelated to the manifests that it found
+    # the files with the values that a search found
     discovered_values: Sequence[str] = ()
 
-    def add(self, manifests: ManifestSet, against: Sequence[Installation], selection: Selection) -> list[Finding]:
+    def add(self, manifests: ManifestSet, pairings: Sequence[Pairing], selection: Selection) -> list[Finding]:
         """Check and count manifests, and return their findings."""
-        report = mesh_findings.check_manifest_set(manifests, against, selection)
+        report = mesh_findings.check_manifest_set(manifests, pairings, selection)
         self.object_counts |= {Path(file.name).resolve(): len(file.objects) for file in manifests.files if file.objects}
         self.templates |= dict.fromkeys(file.name for file in manifests.files if file.is_template)
         self.skipped_checks |= report.skipped
-        self.has_values |= any(installation.effective is not None for installation in against)
+        self.has_values |= any(pairing.installation.effective is not None for pairing in pairings)
         # only the language server applies fixes to manifests
         return [replace(finding, fix=None) for finding in report.findings]
 
@@ -49,8 +49,8 @@ class ManifestResults:
         """Check the manifests that a chartgen.yaml lists, each against the charts that list it."""
         with chdir(directory):
             for paths, charts in project_manifests.group_by_manifests(build_file, builds).items():
-                against = project_manifests.load_installations(build_file, charts)
-                findings = self.add(manifest_files.load_paths(paths), against, build_file.selection)
+                pairings = [*map(Pairing, project_manifests.load_installations(build_file, charts))]
+                findings = self.add(manifest_files.load_paths(paths), pairings, build_file.selection)
                 findings = [*apply_strictness(findings, strict=all(build.strict for build in charts))]
                 self.findings += (relocate_finding(finding, directory) for finding in findings)
         # charts may share some of their manifests

@@ -29,23 +29,24 @@ _MAX_ATTEMPTS = 6
 
 def check_with_pins(
     name: str, check: FileChecker, own_pins: Sequence[VersionPin], other_pins: Sequence[VersionPin]
-) -> list[Finding]:
-    """Check a file against the chart version that fits it best.
+) -> tuple[VersionPin | None, list[Finding]]:
+    """Check a file against the chart version that fits it best; return its pin, if any, and the findings.
 
     `own_pins` are the commands that pass the file. If none has a version, and the file does not fit the current
     chart, try `other_pins`, which are the repository's other uses of the official chart.
     """
+    pin = None
     if stated := _select_distinct_versions(own_pins):
         pin, findings = _find_best_fit(check, stated)
         findings = [_point_migrate_at_file(_attribute_to_pin(finding, pin), name, pin) for finding in findings]
     elif _count_mismatches(findings := check(None)) and (own_pins or other_pins):
         if better := find_better_fit(check, findings, other_pins):
-            findings = [*_mark_as_assumed(name, *better)]
+            pin, findings = better[0], [*_mark_as_assumed(name, *better)]
         findings = _downgrade_errors(findings, _is_about_chart_version, "the file's chart version is unknown")
     if own_pins and all(pin.has_layers for pin in own_pins):
         location = f"{own_pins[0].span.source}:{own_pins[0].span.line}"
         findings = _downgrade_errors(findings, _is_about_combination, f"{location} passes other values too")
-    return findings
+    return pin, findings
 
 
 def find_better_fit(

@@ -1,7 +1,7 @@
 """Check users' manifests, and prepare their findings for a report: selected, without duplicates, and redacted."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence, Set
 from dataclasses import replace
 from typing import NamedTuple
 
@@ -18,6 +18,14 @@ from chartgen.values import comments, tree
 from chartgen.values.source import Source
 
 
+class Pairing(NamedTuple):
+    """An installation, and the manifests that are checked against it."""
+
+    installation: Installation
+    # the names of the manifest files; None for all
+    files: Set[str] | None = None
+
+
 class ManifestReport(NamedTuple):
     """The findings about a set of manifests."""
 
@@ -26,11 +34,9 @@ class ManifestReport(NamedTuple):
     skipped: frozenset[str]
 
 
-def check_manifest_set(
-    manifests: ManifestSet, installations: Iterable[Installation], selection: Selection
-) -> ManifestReport:
+def check_manifest_set(manifests: ManifestSet, pairings: Iterable[Pairing], selection: Selection) -> ManifestReport:
     """Check manifests against each installation, and report syntax errors and unused ignore comments as well."""
-    results = [check_groups(manifests.groups, installation) for installation in installations]
+    results = [check_groups(manifests.groups, installation, files) for installation, files in pairings]
     skipped = frozenset(code for result in results for code in result.skipped)
     selector = ManifestSelector(manifests.files, selection)
     findings = selector.select(entry for result in results for entry in result.findings)

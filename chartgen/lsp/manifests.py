@@ -15,9 +15,10 @@ from chartgen.findings import Finding, Rejected, apply_strictness
 from chartgen.lsp.analysis import ClientSettings, ProjectContext, load_layers
 from chartgen.mesh.context import Installation
 from chartgen.mesh.files import list_manifest_files
-from chartgen.mesh.loader import load_manifests
+from chartgen.mesh.loader import ManifestSet, load_manifests
 from chartgen.mesh.reader import read_manifests
 from chartgen.mesh.runner import check_groups
+from chartgen.mesh.values_scope import list_files_out_of_scope
 from chartgen.project import manifests as project_manifests
 from chartgen.project.entries import expand_charts
 from chartgen.target import TargetCandidate, TargetOrigin
@@ -60,8 +61,10 @@ class ManifestChecker:
         if not any(declarations.has_mesh_marker(read_text(loaded.name) or "") for loaded in manifests.files):
             return ()
         if (file, settings) not in self._installations:
-            self._installations[file, settings] = _load_installation(snapshot, context, settings, nearby)
-        result = check_groups(manifests.groups, self._installations[file, settings], only_file=name)
+            self._installations[file, settings] = _load_installation(
+                name, manifests, snapshot, context, settings, nearby
+            )
+        result = check_groups(manifests.groups, self._installations[file, settings], only_files={name})
         findings = ManifestSelector(manifests.files, context.build_file.selection).select(result.findings)
         local = (_rename_file(finding, name, context.name) for finding in findings if finding.spans[0].source == name)
         return apply_strictness(local, strict=settings.strict)
@@ -81,7 +84,12 @@ def _list_nearby_files(file: Path, snapshot: Snapshot | None) -> list[str]:
 
 
 def _load_installation(
-    snapshot: Snapshot | None, context: ProjectContext, settings: ClientSettings, nearby: Sequence[str]
+    name: str,
+    manifests: ManifestSet,
+    snapshot: Snapshot | None,
+    context: ProjectContext,
+    settings: ClientSettings,
+    nearby: Sequence[str],
 ) -> Installation:
     """Return what is known from the client's settings, or else chartgen.yaml, the deployments or nearby values files."""
     options = Options(consul=settings.consul)
@@ -89,7 +97,11 @@ def _load_installation(
         layers = load_layers(context, settings)
         return installations.load_installation(LoadedValues(layers.below, layers.findings), options)
     found = [] if context.build_file.has_charts else [*_iter_repository_installations(snapshot, nearby, options)]
-    return installations.intersect_installations(found or _load_chart_installations(context, settings))
+    shared = installations.intersect_installations(
+        [installation for _, installation in found] or _load_chart_installations(context, settings)
+    )
+    is_unrelated = name in list_files_out_of_scope(manifests, (values_file for values_file, _ in found))
+    return shared._replace(effective=None) if is_unrelated else shared
 
 
 def _load_chart_installations(context: ProjectContext, settings: ClientSettings) -> list[Installation]:
@@ -110,12 +122,12 @@ def _load_chart_installations(context: ProjectContext, settings: ClientSettings)
 
 def _iter_repository_installations(
     snapshot: Snapshot | None, nearby: Sequence[str], options: Options
-) -> Iterator[Installation]:
-    """Yield the installation of each deployment or, if there is none, of each nearby Consul values file."""
+) -> Iterator[tuple[str, Installation]]:
+    """Yield the file and installation of each deployment or, if there is none, of each nearby Consul values file."""
     if snapshot is None:
         return
     for deployment in snapshot.discovery.deployments:
-        yield installations.load_installation(*deployments.load_deployment(deployment, options))
+        yield deployment.span.source, installations.load_installation(*deployments.load_deployment(deployment, options))
     for name in () if snapshot.discovery.deployments else nearby:
         text = snapshot.repository.read_text(name) or ""
         with suppress(Rejected):
@@ -123,7 +135,7 @@ def _iter_repository_installations(
                 values = source.read_text(text, name)
                 owner = classify.classify_file(Path(name), values.data, Path(snapshot.repository.root), text=text)
                 if owner == classify.FileClassification("ours"):
-                    yield installations.load_installation(LoadedValues((values,)), options)
+                    yield name, installations.load_installation(LoadedValues((values,)), options)
 
 
 def _rename_file(finding: Finding, name: str, local_name: str) -> Finding:

@@ -1,7 +1,7 @@
 """The Kubernetes objects of one run, with indexes that keep lookups independent of their number."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from chartgen.discovery.installers import INSTALLER_KINDS
@@ -116,10 +116,10 @@ class MeshObject:
         """Return the map at a path of the pod template, such as `metadata`, `labels`, or an empty map."""
         return {} if self.pod_path is None else self.get_map(*self.pod_path, *path)
 
-    def is_in_file(self, name: str) -> bool:
-        """Return whether a file defines or patches the object."""
-        is_patched = any(entry.location.source == name for entry in self.patch_entries)
-        return is_patched or any(document and document.name == name for document in (self.document, *self.patches))
+    def is_in_files(self, names: Container[str]) -> bool:
+        """Return whether one of these files defines or patches the object."""
+        is_patched = any(entry.location.source in names for entry in self.patch_entries)
+        return is_patched or any(document and document.name in names for document in (self.document, *self.patches))
 
     def is_as_written(self, path: KeyPath) -> bool:
         """Return whether kustomize leaves the value at a path as the object's manifest has it."""

@@ -1,7 +1,7 @@
 """Run all checks on a set of objects, and convert their problems to findings."""
 
 import posixpath
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence, Set
 from typing import NamedTuple
 
 from chartgen.findings import Finding, Fix, Weight
@@ -32,15 +32,15 @@ class MeshResult(NamedTuple):
 
 
 def check_groups(
-    groups: Sequence[Sequence[MeshObject]], installation: Installation, only_file: str | None = None
+    groups: Sequence[Sequence[MeshObject]], installation: Installation, only_files: Set[str] | None = None
 ) -> MeshResult:
-    """Check each group of objects on its own: all of its objects, or only those that `only_file` defines or patches.
+    """Check each group of objects on its own: all of its objects, or only those that `only_files` define or patch.
 
     What one group lacks may be in another, so a warning is kept only if it also holds with the objects of all groups.
     """
     results = []
     for group in groups:
-        if subjects := [object_ for object_ in group if only_file is None or object_.is_in_file(only_file)]:
+        if subjects := [object_ for object_ in group if only_files is None or object_.is_in_files(only_files)]:
             results.append(check_objects(ObjectSet(group), installation, subjects))
     findings = [entry for result in results for entry in result.findings]
     if len(groups) > 1 and (

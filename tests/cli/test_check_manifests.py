@@ -5,11 +5,13 @@ import subprocess
 import sys
 from pathlib import Path
 from typing import Any
+from unittest.mock import Mock
 
 import jsonschema
 import pytest
 import yaml
 
+from chartgen.compiler import pipeline
 from chartgen.report.formats import FORMATS
 from tests.support.commands import run_chartgen
 from tests.support.mesh import make_deployment, make_resource, make_service
@@ -244,6 +246,29 @@ def test_values_inside_the_passed_directory_are_checked_once_and_apply_to_all_po
 def test_summary_names_the_discovered_values() -> None:
     write_files({"apps/web.yaml": OTHER_ACCOUNT})
     assert "checked against the values in values.yaml" in run_chartgen("check", ".").stderr
+
+
+def test_search_keeps_the_values_of_a_self_contained_directory_to_itself() -> None:
+    Path("values.yaml").unlink()
+    write_files({"a/consul/consul-values.yaml": ACLS, "b/web.yaml": OTHER_ACCOUNT + TYPO})
+    assert "pod-account-mismatch b/web.yaml" in str(check("."))
+    write_files({"a/apps/web.yaml": OTHER_ACCOUNT})
+    assert sorted(finding for finding in check(".")[1] if "web.yaml" in finding) == [
+        "warning pod-account-mismatch a/apps/web.yaml:16",
+        "warning resource-field-unknown b/web.yaml:33",
+    ]
+
+
+def test_search_does_not_check_the_values_again_for_manifests(monkeypatch: pytest.MonkeyPatch) -> None:
+    script = "helm install consul hashicorp/consul --version 1.6.3\n"
+    write_files({"values.yaml": f"{ACLS}server: {{replicas: x}}\n", "install.sh": script})
+    run_pipeline = Mock(side_effect=pipeline.run_pipeline)
+    monkeypatch.setattr(pipeline, "run_pipeline", run_pipeline)
+    check(".")
+    without_manifests = run_pipeline.call_count
+    write_files({"web.yaml": OTHER_ACCOUNT})
+    assert "pod-account-mismatch" in str(check("."))
+    assert run_pipeline.call_count == 2 * without_manifests > 0
 
 
 def test_gateway_api_version_is_unchecked_if_the_crd_is_not_the_charts() -> None:

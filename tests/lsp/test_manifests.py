@@ -1,6 +1,7 @@
 """Diagnostics and code actions in manifests."""
 
 from collections.abc import Iterator
+from pathlib import Path
 
 import pytest
 from lsprotocol import types as lsp
@@ -42,3 +43,13 @@ def test_fix_and_ignore_comment_change_only_their_document(editor: Client, line_
     fixed, ignored = (apply_edits(text, action.edit, editor.uri(NAME)) for action in actions)
     assert fixed == (first + second.replace("protocl", "protocol")).replace("\n", line_ending)
     assert list_codes(editor, ignored) == [("resource-field-unknown", 6)]
+
+
+def test_values_of_a_self_contained_directory_do_not_apply_elsewhere(tmp_path: Path) -> None:
+    web = make_deployment("web", account="other") + make_service("web")
+    (tmp_path / "demo").mkdir()
+    (tmp_path / "demo/consul-values.yaml").write_text("global: {acls: {manageSystemACLs: true}}\n")
+    (tmp_path / "demo/web.yaml").write_text(web)
+    with Client(tmp_path) as editor:
+        assert list_codes(editor, web) == []
+        assert [diagnostic.code for diagnostic in editor.open(web, "demo/web.yaml")] == ["pod-account-mismatch"]

@@ -44,7 +44,7 @@ def resource_duplicate(resource: MeshObject, context: MeshContext) -> Iterator[P
     message, related = f"another {resource.kind} {key.conflict}", ((first, key.path),)
     if first.name == resource.name and None in (first.namespace, resource.namespace):
         # one file is unlikely to define the same object twice
-        if first.document and resource.is_in_file(first.document.name):
+        if first.document and resource.is_in_files({first.document.name}):
             message += ", unless both are applied to the same namespace"
             yield Problem(message, key.path, key.hint, related=related, is_uncertain=True)
     else:
