@@ -63,7 +63,9 @@ def warn_of_disruption(hint: Hint, key: str) -> Hint:
 
     `add_caveats` detects most such hints. Call this function directly if the hint's edits do not show the risk.
     """
-    return _append_sentence(hint, f"Changing {key} can disrupt a running cluster; {_RUN_DIFF}")
+    # `did you mean KEY?` has just named the key
+    subject = "Fixing it" if hint.endswith(f" {key}?") else f"Changing {key}"
+    return _append_sentence(hint, f"{subject} can disrupt a running cluster; {_RUN_DIFF}")
 
 
 def warn_of_activation(hint: Hint) -> Hint:
@@ -73,7 +75,8 @@ def warn_of_activation(hint: Hint) -> Hint:
     """
     if "`chartgen diff`" in hint:
         return hint
-    return _append_sentence(hint, f"Activating ignored values changes a running release; {_RUN_DIFF}")
+    subject = "Fixing it" if hint.endswith("?") else "Activating ignored values"
+    return _append_sentence(hint, f"{subject} changes a running release; {_RUN_DIFF}")
 
 
 def adapt_caveat_to_deployment(finding: Finding) -> Finding:

@@ -30,7 +30,6 @@ def find_hint(values: str, code: str) -> str:
         ("server: {replicas: 2}", "server-replicas-even", "server.replicas"),
         ("externalServers: {hosts: [consul.example.com]}", "external-hosts-unused", "server.enabled"),
         ("connectInject: {replicas: 0}", "injector-replicas-none", "connectInject.enabled"),
-        ("global: {tls: {enable: true}}", "unknown-key", "global.tls.enabled"),
     ],
 )
 def test_disruptive_hint_points_to_diff(values: str, code: str, key: str) -> None:
@@ -45,6 +44,17 @@ def test_disruptive_hint_points_to_diff(values: str, code: str, key: str) -> Non
 )
 def test_harmless_hint_has_no_caveat(values: str, code: str) -> None:
     assert "chartgen diff" not in find_hint(values, code)
+
+
+@pytest.mark.parametrize(
+    ("values", "expected"),
+    [
+        ("global: {tls: {enable: true}}", "global.tls.enabled? Fixing it can disrupt a running cluster"),
+        ("server: {loglevel: warn}", "server.logLevel? Fixing it changes a running release"),
+    ],
+)
+def test_caveat_for_a_typo_does_not_repeat_the_key(values: str, expected: str) -> None:
+    assert find_hint(values, "unknown-key") == f"did you mean {expected}; run `chartgen diff` first"
 
 
 def test_hint_that_introduces_pods_says_the_official_chart_ignores_it() -> None:
