@@ -12,7 +12,7 @@ unexport PYTHONDONTWRITEBYTECODE
 OFFICIAL_CHARTS := $(or $(CHARTGEN_OFFICIAL_CHARTS),$(or $(XDG_CACHE_HOME),$(HOME)/.cache)/chartgen-official-charts)
 WORKBENCH := tests/editors/vscode
 # the tests with a cluster that CI runs
-CORE := lifecycle preflight preflight_examples preflight_random preflight_scheduling preflight_storage releases custom_resources kubeconform refused patched own_objects pods restricted existing_definitions clusters autoscaling monitoring argocd terraform whole_way
+CORE := lifecycle preflight preflight_examples preflight_random preflight_scheduling preflight_storage releases custom_resources kubeconform refused patched own_objects pods restricted existing_definitions clusters control_plane autoscaling monitoring argocd terraform whole_way
 
 .PHONY: official official-charts test-e2e chart docs test test-all test-without-go go-programs test-browser test-editors test-vscode test-workbench test-registry test-cluster test-cluster-whole test-consul lint generate cases lock bench clean
 

@@ -170,6 +170,9 @@ def _start_all(
 
     # garbage collection would take much of the CPU time
     env = {"GOGC": "200", **os.environ}
+    # No pod serves webhooks, and their Service IPs may be real hosts. A proxy that refuses all connections keeps the
+    # API server's calls on this machine.
+    env |= {"HTTPS_PROXY": "http://127.0.0.1:0", "NO_PROXY": address}
 
     def run(program: Path, *options: str) -> None:
         with (folder / f"{program.name}.log").open("wb") as log:
