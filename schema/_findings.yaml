@@ -552,6 +552,12 @@ generated-ca-incomplete:
   text: >-
     Only one of the two Secrets of the generated CA exists. The certificate Job can neither reuse the CA nor create a
     new one.
+generated-secret-missing:
+  weight: harmful
+  about: cluster
+  text: >-
+    The Secret of a generated CA or gossip key is gone, but the running servers still use its content. The upgrade's Job
+    generates a replacement that does not match.
 gossip-key-invalid:
   weight: harmful
   about: cluster
@@ -611,12 +617,18 @@ volume-not-writable:
   text: >-
     The servers do not run as root, and will get volumes whose ownership Kubernetes does not adjust. Unless the
     directories are writable already, the servers exit at startup.
+volume-terminating:
+  weight: harmful
+  about: cluster
+  text: >-
+    Someone has deleted a server's PVC. Kubernetes keeps the PVC only while its pod runs, so the next restart gives the
+    server an empty volume. The finding is a warning if the upgrade does not restart the servers.
 volume-unavailable:
   weight: harmful
   about: cluster
   text: >-
     Nothing will provision a volume for a PVC, and no free or reserved PersistentVolume has the required class, size and
-    access mode.
+    access mode. Or a server's existing volume is gone, or is tied to nodes that the server cannot use.
 webhook-unreachable:
   weight: unwise
   about: cluster

@@ -198,6 +198,38 @@ def test_larger_volumes_are_rejected(release: Release) -> None:
     release.wait_until_ready()
 
 
+def test_restart_replaces_a_deleted_pvc_and_the_hint_keeps_its_volume(release: Release) -> None:
+    release.apply()
+    release.wait_until_ready()
+    claim = f"persistentvolumeclaims/{release.claim}"
+    volume = release.get(claim)["spec"]["volumeName"]
+    release.cluster.api.request(f"{release.path}/{claim}", "DELETE")
+    release.set_value("server.logLevel", "debug")
+    release.follow(release.predict()["volume-terminating"])
+
+    release.apply()
+    wait_until(lambda: release.get(claim).get("spec", {}).get("volumeName") != volume)
+    path = f"/api/v1/persistentvolumes/{volume}"
+    wait_until(lambda: release.cluster.api.get(path)["status"]["phase"] == "Released")
+    assert release.cluster.api.get(path)["spec"]["persistentVolumeReclaimPolicy"] == "Retain"
+    release.cluster.api.request(path, "DELETE")
+
+
+def test_server_cannot_leave_the_node_of_its_volume(release: Release) -> None:
+    hostname = "kubernetes.io/hostname"
+    term = {"matchExpressions": [{"key": hostname, "operator": "In", "values": ["node-0"]}]}
+    affinity = {"required": {"nodeSelectorTerms": [term]}}
+    release.set_value("server.storageClass", "local")
+    release.set_storage(MANUAL, make_test_volume("pinned", storageClassName="local", nodeAffinity=affinity))
+    release.apply()
+    release.wait_until_ready()
+
+    release.set_value("server.nodeSelector", f"{hostname}: node-1")
+    assert "volume-unavailable" in release.predict()
+    release.apply()
+    wait_until(lambda: "PersistentVolume's node affinity" in str(release.get_server_status()))
+
+
 def test_leftovers_of_an_uninstall(release: Release) -> None:
     """No Consul runs here, so this shows only which objects are found, and that the hints delete them."""
     release.set_value("global.acls.manageSystemACLs", True)

@@ -20,7 +20,9 @@ TOPICS = {
     # what must exist beforehand
     "secrets": "Secrets and certificates",
     "certificates": "Secrets and certificates",
+    "generated_secrets": "Secrets and certificates",
     "storage": "Storage",
+    "bound_volumes": "Storage",
     "leftovers": "Storage",
     # where the pods will run
     "nodes": "Nodes",

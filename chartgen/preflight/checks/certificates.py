@@ -13,6 +13,7 @@ from chartgen.preflight.secrets.secret_data import (
     SecretEntry,
     find_generated_secret,
     get_live_secret,
+    is_used_by_live_servers,
     list_secret_entries,
     list_secret_queries,
 )
@@ -21,8 +22,6 @@ from chartgen.preflight.storage.server_data import find_server_volume
 # the checks import this module only when they have a certificate, because `cryptography` is slow to load
 if TYPE_CHECKING:
     from chartgen.preflight.secrets.certificate_problems import CertificateProblem
-
-_NEW_CA_NOTICE = "The Job will generate a new CA, and running mesh pods must then be restarted"
 
 
 def _find_generated_ca(installation: Installation) -> list[SecretEntry]:
@@ -79,9 +78,13 @@ def check_generated_ca(installation: Installation, cluster: Snapshot) -> Iterato
         return
     location = installation.locate_value("global.tls.enabled")
     command = f"{cluster.kubectl} delete secret {' '.join(present)} --namespace {installation.namespace}"
-    deletion = suggest_command(
-        command, f"restore both Secrets from a backup, or delete the CA permanently. {_NEW_CA_NOTICE}: "
-    )
+    advice = "restore both Secrets from a backup, or delete the CA permanently, so that the Job generates a new one: "
+    if is_used_by_live_servers(certificate.secret, installation, cluster):
+        advice = (
+            "restore both Secrets from a backup. Without a backup, plan an outage, because the running servers will "
+            "not trust a new CA. Then delete the CA permanently, and run preflight again: "
+        )
+    deletion = suggest_command(command, advice)
     if len(present) == 1:
         missing = key if present == [certificate.secret.name] else certificate
         message = f"Secret {present[0]} exists without {missing.secret.name}, so the certificate Job will fail"

@@ -11,6 +11,7 @@ from chartgen.findings.hints import suggest_command
 from chartgen.kubernetes.accessors import get_map
 from chartgen.preflight.cluster.snapshot import KubernetesObject, Query, Snapshot
 from chartgen.preflight.installation import Installation, Location
+from chartgen.values import tree
 
 
 class SecretEntry(NamedTuple):
@@ -64,3 +65,9 @@ def find_generated_secret(installation: Installation, suffix: str) -> SecretRequ
     return next(
         (secret for secret in installation.requirements.secrets if (secret.name, secret.owner) == (name, "job")), None
     )
+
+
+def is_used_by_live_servers(secret: SecretRequirement, installation: Installation, cluster: Snapshot) -> bool:
+    """Return whether the pod template of the servers' existing StatefulSet refers to a Secret."""
+    live = cluster.get_object("StatefulSet", f"{installation.fullname}-server", installation.namespace)
+    return any(value == secret.name for _, value in tree.walk_tree(get_map(get_map(live, "spec"), "template")))

@@ -163,6 +163,12 @@ def test_half_of_a_generated_ca_is_an_error(name):
     assert "permanently" in finding.hint
 
 
+def test_replacing_the_ca_of_running_servers_is_called_an_outage():
+    objects = [*make_release(GENERATED).objects, make_secret("consul-ca-cert")]
+    (finding,) = run_check(certificates.check_generated_ca, GENERATED, objects).findings
+    assert "plan an outage" in finding.hint
+
+
 @pytest.mark.parametrize(("days", "status"), [(5, "warning"), (300, "passed")])
 def test_upgrade_warns_about_the_generated_server_certificate(days, status):
     installation = make_installation(GENERATED, existing=make_release(GENERATED))
