@@ -44,9 +44,9 @@ def _replace_in_place(text: str, fixes: Iterable[Fix]) -> str:
     for fix in fixes:
         key, value, _ = find_entry(root, fix.path)
         if fix.action == "rename":
-            replacements.append(
-                (key.start_mark.index, key.end_mark.index, _replace_scalar_text(text, key, _format_scalar(fix.to)))
-            )
+            # in compact JSON, no space follows the colon, so the key needs its quotes
+            name = json.dumps(fix.to, ensure_ascii=False) if key.style == '"' else _format_scalar(fix.to)
+            replacements.append((key.start_mark.index, key.end_mark.index, _replace_scalar_text(text, key, name)))
         elif value.id == "scalar" and value.style not in ("|", ">"):
             replacements.append(
                 (

@@ -339,7 +339,7 @@ def test_json_file_stays_json() -> None:
 
 
 @pytest.mark.parametrize(
-    "text", ['{\n\t"ui": {\n\t\t"enabld": true\n\t}\n}\n', '{"ui": {"enabld": true}, "a": [1e-1, -2E3]}']
+    "text", ['{\n\t"ui": {\n\t\t"enabld": true\n\t}\n}\n', '{"ui":{"enabld":true},"a":[1e-1,-2E3]}']
 )
-def test_tabs_and_numbers_in_json_are_preserved(text: str) -> None:
+def test_layout_and_numbers_of_json_are_preserved(text: str) -> None:
     assert apply_fixes(text, [Fix("rename", ("ui", "enabld"), "enabled")]) == text.replace("enabld", "enabled")
