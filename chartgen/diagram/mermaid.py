@@ -46,14 +46,15 @@ def _group_links(scene: Scene) -> list[list[Arrow]]:
     Mermaid routes links through boxes if they start at a subgraph or form a cycle. So each proxy gets its own link,
     opposite arrows share a link, and links point from outside toward the servers.
     """
-    order = [*_list_outside_boxes(scene), *scene.data_plane]
+    proxies = scene.data_plane
+    order = {key: index for index, key in enumerate((*_list_outside_boxes(scene), *proxies))}
 
     def rank(key: str) -> int:
-        return order.index(key) if key in order else len(order) + (key == SERVERS) + 2 * (key == KUBERNETES_API)
+        return order.get(key, len(order) + (key == SERVERS) + 2 * (key == KUBERNETES_API))
 
     links: dict[tuple[frozenset[str], str, bool], list[Arrow]] = {}
     for arrow in scene.arrows:
-        for source in scene.data_plane if arrow.source == DATA_PLANE_FRAME else [arrow.source]:
+        for source in proxies if arrow.source == DATA_PLANE_FRAME else [arrow.source]:
             ends = sorted((source, arrow.target), key=rank) if arrow.is_two_way else (source, arrow.target)
             link = links.setdefault((frozenset(ends), arrow.style, arrow.is_two_way), [])
             link.append(arrow._replace(source=ends[0], target=ends[1]))

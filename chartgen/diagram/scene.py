@@ -102,11 +102,12 @@ def _select_drawn_parts(topology: Topology) -> tuple[dict[str, Component], list[
         else:
             owner, text = source, f"calls {target.title} {ports}".rstrip()
         components[owner.key] = owner._replace(details={**owner.details, text: text})
+    connected = {key for connection in drawn for key in connection[:2]}
     for connection in connections:
         # Prometheus and Vault keep one arrow even if the release has no servers
-        connected = {key for other in drawn for key in other[:2]} if connection.is_common else set(components)
-        if not connected.issuperset(connection[:2]):
+        if connection.is_common and not connected.issuperset(connection[:2]):
             drawn.append(connection)
+            connected.update(connection[:2])
     arrows = [_build_arrow(connection) for connection in _bundle_data_plane(topology, _merge_tls_variants(drawn))]
     return components, _merge_opposite_arrows(arrows)
 

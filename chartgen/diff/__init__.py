@@ -15,7 +15,7 @@ from chartgen.diff import causes, charts
 from chartgen.diff.state import FlagChange, ReleaseState
 from chartgen.discovery import declarations, installers
 from chartgen.findings import Finding, Rejected
-from chartgen.impact.effects import is_hook
+from chartgen.impact.accessors import is_hook
 from chartgen.impact.object_diff import Change, diff_objects, get_identity
 from chartgen.kubernetes import manifest_reader
 from chartgen.secrets.redact import redact_text

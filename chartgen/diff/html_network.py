@@ -4,12 +4,10 @@ from collections.abc import Iterator
 from typing import TypeAlias
 
 from chartgen.network.builder import API_PORT
-from chartgen.network.exposure import NODE_ROUTES
+from chartgen.network.exposure import NODE_ROUTES, WAN_ADDRESS
 from chartgen.network.model import KUBERNETES_API, SERVERS, Connection, OpenPort, Port, Topology, format_ports
 
 _OUTSIDE_THE_CHART = "set outside the chart"
-# a port that the mesh gateway announces, but that the chart does not open
-_ANNOUNCED = "WAN address"
 _AGENTS = {SERVERS, "client"}
 _ExposedPorts: TypeAlias = dict[tuple[str, str], list[Port]]
 
@@ -46,8 +44,8 @@ def _describe_route(topology: Topology, connection: Connection) -> str:
     if address := connection.address:
         namespace = address.possible_namespace
         return f" at {address.host}" + (f" (inside the cluster if `{namespace}` is a namespace)" if namespace else "")
-    if connection.via == _ANNOUNCED:
-        return f" (via {_ANNOUNCED}, which you must route to the gateway)"
+    if connection.via == WAN_ADDRESS:
+        return f" (via {WAN_ADDRESS}, which you must route to the gateway)"
     if connection.via:
         return f" (via {connection.via})"
     source, target = topology.components[connection.source], topology.components[connection.target]
@@ -88,7 +86,7 @@ def describe_exposure_changes(new: Topology, old: Topology | None) -> Iterator[s
     for (key, via), ports in after.items():
         if opened := [port for port in ports if not _is_exposed(before, key, via, port)]:
             title, numbers = new.components[key].full_title, ", ".join(format_ports(opened))
-            if via == _ANNOUNCED:
+            if via == WAN_ADDRESS:
                 yield f"Exposure: {title} will announce {numbers} as its WAN port. Make sure that this port reaches it."
             else:
                 note = _describe_plaintext(new, key, via, opened)
@@ -97,7 +95,7 @@ def describe_exposure_changes(new: Topology, old: Topology | None) -> Iterator[s
         closed = [port for port in ports if not _is_exposed(after, key, via, port)]
         if via == "NodePort":
             closed = [port for port in closed if not _keeps_node_port(after, key, port)]
-        if closed and via != _ANNOUNCED:
+        if closed and via != WAN_ADDRESS:
             yield (
                 f"Exposure: {old.components[key].full_title} will no longer be reachable on {via} "
                 f"{', '.join(format_ports(closed))}. Clients that use this address will lose their connections."

@@ -4,8 +4,9 @@ from collections.abc import Iterator, Sequence
 from typing import Literal, NamedTuple
 
 from chartgen.diff.difference import CONSEQUENCE_LABELS, UpgradeDiff, format_causes, group_version_steps, summarize_diff
+from chartgen.impact.accessors import is_hook
 from chartgen.impact.consequences import Effect, sort_by_severity
-from chartgen.impact.effects import HARMFUL_CONSEQUENCES, Impact, is_hook
+from chartgen.impact.effects import HARMFUL_CONSEQUENCES, Impact
 from chartgen.impact.steps import Step
 from chartgen.network.builder import WORKLOAD_KINDS
 

@@ -11,7 +11,8 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from chartgen import bundle
-from chartgen.impact.normalize import list_child_maps, normalize_object
+from chartgen.impact.accessors import list_maps
+from chartgen.impact.normalize import normalize_object
 from chartgen.impact.servers import Objects, find_consul_container, find_vault_secret, find_workload, iter_config_files
 from chartgen.kubernetes.accessors import get_map
 from chartgen.kubernetes.pod_template import get_pod_spec
@@ -81,7 +82,7 @@ def _iter_agent_options(workload: Mapping[str, Any], objects: Objects) -> Iterat
             else:
                 yield name, value
     yield from ((f"vault.{file}", find_vault_secret(workload, file)) for file in _VAULT_FILES)
-    for volume in list_child_maps(pod, "volumes"):
+    for volume in list_maps(pod, "volumes"):
         if volume.get("name") in ("consul-ca-cert", "consul-server-cert"):
             yield f"volumes.{volume['name']}", get_map(volume, "secret").get("secretName")
     yield "host_network", pod.get("hostNetwork")
@@ -89,12 +90,12 @@ def _iter_agent_options(workload: Mapping[str, Any], objects: Objects) -> Iterat
 
 def _read_control_plane_options(workload: Mapping[str, Any], subcommand: str) -> FlatOptions:
     """Return a control plane component's environment variables, flags and CA source as one flat map."""
-    container: Mapping[str, Any] = next(iter(list_child_maps(get_pod_spec(workload), "containers")), {})
+    container: Mapping[str, Any] = next(iter(list_maps(get_pod_spec(workload), "containers")), {})
     options: FlatOptions = {**_read_container_environment(container)}
     for flag, argument in sorted(_parse_program_flags(container, subcommand)):
         options.setdefault(f"-{flag}", []).append(argument)
     options["vault.serverca.crt"] = find_vault_secret(workload, "serverca.crt") or None
-    for volume in list_child_maps(get_pod_spec(workload), "volumes"):
+    for volume in list_maps(get_pod_spec(workload), "volumes"):
         if volume.get("name") == "consul-ca-cert":
             options["volumes.consul-ca-cert"] = get_map(volume, "secret").get("secretName")
     return options
@@ -104,7 +105,7 @@ def _read_container_environment(container: Mapping[str, Any]) -> dict[str, str]:
     """Map each environment variable of a container to its value, or to its `valueFrom` as JSON."""
     return {
         str(variable.get("name")): str(variable.get("value") or json.dumps(variable.get("valueFrom"), sort_keys=True))
-        for variable in list_child_maps(container, "env")
+        for variable in list_maps(container, "env")
     }
 
 

@@ -11,6 +11,7 @@ from difflib import get_close_matches
 from typing import Any, Literal
 
 from chartgen.impact import consul, immutable, unverified
+from chartgen.impact.accessors import get_annotations, get_component, is_hook, list_maps
 from chartgen.impact.consequences import (
     CONSEQUENCES,
     Consequence,
@@ -19,7 +20,6 @@ from chartgen.impact.consequences import (
     find_worst_consequence,
     sort_by_severity,
 )
-from chartgen.impact.normalize import list_child_maps
 from chartgen.impact.object_diff import Change
 from chartgen.impact.safe_changes import list_unverified_changes
 from chartgen.impact.steps import Advice
@@ -90,7 +90,7 @@ def _is_applied_by_helm(change: Change) -> bool:
 
     Helm does not delete hooks or objects with the `keep` resource policy, and it runs only upgrade and rollback hooks.
     """
-    annotations = get_map(get_map(change.new or change.old, "metadata"), "annotations")
+    annotations = get_annotations(change.new or change.old)
     if change.what == "removed":
         return not is_hook(change.old) and annotations.get("helm.sh/resource-policy") != "keep"
     if change.what == "changed" and not is_hook(change.old):
@@ -204,7 +204,7 @@ def _predict_accepted_effects(change: Change, index: WorkloadIndex) -> Iterator[
 def _predict_update_effects(change: Change) -> Iterator[Effect]:
     """Yield the effects of updating an object that is neither a workload nor a ConfigMap or Secret."""
     if change.kind == "CustomResourceDefinition":
-        versions = [list_child_maps(get_map(data, "spec"), "versions") for data in (change.old, change.new)]
+        versions = [list_maps(get_map(data, "spec"), "versions") for data in (change.old, change.new)]
         old, new = ({str(entry.get("name")) for entry in entries if entry.get("served")} for entries in versions)
         for version in sorted(old - new):
             yield create_effect("version-not-served", change, ("spec", "versions"), version=version)
@@ -227,7 +227,7 @@ def _predict_update_effects(change: Change) -> Iterator[Effect]:
 
 def _is_cluster_endpoint(change: Change) -> bool:
     """Return whether an object is a Service through which other agents or datacenters reach this cluster."""
-    component = get_map(get_map(change.old, "metadata"), "labels").get("component")
+    component = get_component(change.old)
     return change.kind == "Service" and component in ("server", "mesh-gateway")
 
 
@@ -235,17 +235,14 @@ def _collect_endpoint_fields(service: Mapping[str, Any] | None) -> set[tuple[str
     """Return a Service's type, ports and explicit node ports as (field, value) pairs."""
     spec = get_map(service, "spec")
     ports = {
-        (key, str(port[key]))
-        for port in list_child_maps(spec, "ports")
-        for key in ("port", "nodePort")
-        if port.get(key)
+        (key, str(port[key])) for port in list_maps(spec, "ports") for key in ("port", "nodePort") if port.get(key)
     }
     return {("type", str(spec.get("type") or "ClusterIP")), *ports}
 
 
 def _predict_removal_effect(change: Change, changes: Sequence[Change]) -> Effect:
     """Return the effect of removing an object."""
-    if get_map(get_map(change.old, "metadata"), "annotations").get("helm.sh/resource-policy") == "keep":
+    if get_annotations(change.old).get("helm.sh/resource-policy") == "keep":
         return create_effect("removed-kept", change)
     if is_hook(change.old):
         return create_effect("removed-hook", change)
@@ -269,10 +266,6 @@ def _predict_removal_effect(change: Change, changes: Sequence[Change]) -> Effect
 
 def _find_replacement_workload(removed: Change, changes: Sequence[Change]) -> str:
     """Return the title of the added workload that replaces a removed workload, or "" if there is none."""
-
-    def get_component(data: Mapping[str, Any] | None) -> Any:
-        return get_map(get_map(data, "metadata"), "labels").get("component")
-
     candidates = [
         change
         for change in changes
@@ -284,14 +277,9 @@ def _find_replacement_workload(removed: Change, changes: Sequence[Change]) -> st
     return next(iter(get_close_matches(removed.title, [change.title for change in candidates], n=1, cutoff=0)), "")
 
 
-def is_hook(data: Mapping[str, Any] | None) -> bool:
-    """Return whether an object has a `helm.sh/hook` annotation."""
-    return bool(get_map(get_map(data, "metadata"), "annotations").get("helm.sh/hook"))
-
-
 def _get_delete_policies(data: Mapping[str, Any] | None) -> set[str]:
     """Return the deletion policies of a hook."""
-    policies = get_map(get_map(data, "metadata"), "annotations").get("helm.sh/hook-delete-policy")
+    policies = get_annotations(data).get("helm.sh/hook-delete-policy")
     return {policy.strip() for policy in str(policies).split(",")} if policies else {_DEFAULT_DELETE_POLICY}
 
 

@@ -9,8 +9,9 @@ from typing import Any
 
 from chartgen import bundle
 from chartgen.findings import KeyPath
+from chartgen.impact.accessors import get_component, list_maps
 from chartgen.impact.consequences import Effect, create_effect, create_effect_from_entry
-from chartgen.impact.normalize import FIELD_GROUPS, list_child_maps, normalize_object
+from chartgen.impact.normalize import FIELD_GROUPS, normalize_object
 from chartgen.impact.object_diff import Change, FieldChange
 from chartgen.kubernetes.accessors import as_map, get_map
 from chartgen.kubernetes.formats import parse_quantity
@@ -74,7 +75,7 @@ def _check_stateful_set_update(change: Change) -> Iterator[Effect]:
 
 def _classify_pvc_template_change(change: Change, changed: FieldChange) -> str:
     """Return the effect name in `schema/_effects.yaml` for a change to a volume claim template."""
-    is_server = get_map(get_map(change.old, "metadata"), "labels").get("component") == "server"
+    is_server = get_component(change.old) == "server"
     if is_server and changed.path[-1] in ("storage", "storageClassName"):
         return "server-storage"
     if changed.path[-1] != "storage":
@@ -169,7 +170,7 @@ def _check_immutable_data(change: Change) -> Iterator[Effect]:
     """Report changes to a ConfigMap or Secret that is marked as immutable."""
     if as_map(change.old).get("immutable") is not True:
         return
-    is_partition = get_map(get_map(change.old, "metadata"), "labels").get("component") == "partition-init"
+    is_partition = get_component(change.old) == "partition-init"
     for changed in _select_changed_fields(change):
         if changed.path[0] in ("data", "binaryData", "immutable", "stringData"):
             yield create_effect("partition" if is_partition else "immutable-data", change, changed.path)
@@ -177,7 +178,7 @@ def _check_immutable_data(change: Change) -> Iterator[Effect]:
 
 def _check_crd_update(change: Change) -> Iterator[Effect]:
     """Report the removal of a CRD's storage version."""
-    old, new = (list_child_maps(spec, "versions") for spec in _normalize_specs(change))
+    old, new = (list_maps(spec, "versions") for spec in _normalize_specs(change))
     storage_versions = {str(version.get("name")) for version in old if version.get("storage")}
     for version in sorted(storage_versions - {str(version.get("name")) for version in new}):
         yield create_effect("version-of-stored-objects", change, ("spec", "versions"), version=version)

@@ -8,6 +8,7 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from chartgen import bundle
+from chartgen.impact.accessors import list_maps
 from chartgen.kubernetes import image_name, merge_keys
 
 # kinds and fields, grouped by shared behavior (`schema/_fields.yaml`)
@@ -71,12 +72,6 @@ def _ensure_map(node: dict[str, Any], key: str) -> dict[str, Any]:
     return child if isinstance(child, dict) else {}
 
 
-def list_child_maps(node: Any, key: str) -> list[Any]:
-    """Return the maps in the list at `key`, or an empty list if there is no such list."""
-    entries = node.get(key) if isinstance(node, Mapping) else None
-    return [entry for entry in entries if isinstance(entry, Mapping)] if isinstance(entries, list) else []
-
-
 def _apply_defaults(node: dict[str, Any], defaults: Mapping[str, Any]) -> None:
     """Add defaults to a map in place. `schema/_api_server_defaults.yaml` documents the syntax of their keys."""
     for key, default in defaults.items():
@@ -85,7 +80,7 @@ def _apply_defaults(node: dict[str, Any], defaults: Mapping[str, Any]) -> None:
             if node.get(field) == value:
                 _apply_defaults(node, default)
         elif key.endswith("[]"):
-            for item in list_child_maps(node, key[:-2]):
+            for item in list_maps(node, key[:-2]):
                 _apply_defaults(item, default)
         elif key.endswith("?"):
             if isinstance(node.get(key[:-1]), dict):
@@ -102,9 +97,9 @@ def _normalize_pod_spec(spec: dict[str, Any]) -> None:
     if "serviceAccount" in spec:
         spec.setdefault("serviceAccountName", spec.pop("serviceAccount"))
     for kind in ("containers", "initContainers", "ephemeralContainers"):
-        for container in list_child_maps(spec, kind):
+        for container in list_maps(spec, kind):
             container.setdefault("imagePullPolicy", _infer_pull_policy(container.get("image", "")))
-    for volume in list_child_maps(spec, "volumes"):
+    for volume in list_maps(spec, "volumes"):
         if set(volume) <= {"name"}:
             volume["emptyDir"] = {}
         if isinstance(volume.get("image"), dict):
@@ -138,7 +133,7 @@ def _normalize_service(data: dict[str, Any]) -> None:
         spec.pop("sessionAffinityConfig", None)
     if spec.get("type") != "ExternalName":
         spec.setdefault("internalTrafficPolicy", "Cluster")
-        for port in list_child_maps(spec, "ports"):
+        for port in list_maps(spec, "ports"):
             port.setdefault("targetPort", port.get("port"))
 
 

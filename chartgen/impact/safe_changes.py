@@ -11,6 +11,7 @@ from fnmatch import fnmatchcase
 from typing import Any
 
 from chartgen import bundle
+from chartgen.impact.accessors import get_component
 from chartgen.impact.immutable import is_old_value_kept
 from chartgen.impact.normalize import normalize_object
 from chartgen.impact.object_diff import Change, FieldChange, diff_fields, expand_permissions
@@ -26,7 +27,7 @@ _PATCH_RELEASE = re.compile(r"(?<=\w)(:v?\d+\.\d+)\.\d+(?![.\d])([\w.-]*)(?:@sha
 def list_unverified_changes(change: Change) -> list[str]:
     """Return the objects and fields in a change that are not known to be safe, such as `Service/ui spec.type`."""
     if change.what != "changed":
-        component = str(get_map(get_map(change.new, "metadata"), "labels").get("component"))
+        component = str(get_component(change.new))
         is_safe = change.what == "added" and _has_glob_match(
             component, _load_safe_changes()["added"].get(change.kind, ())
         )

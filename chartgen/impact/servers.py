@@ -5,7 +5,7 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from chartgen.impact.normalize import list_child_maps
+from chartgen.impact.accessors import get_component, list_maps
 from chartgen.kubernetes.accessors import as_map, get_map
 from chartgen.kubernetes.pod_template import get_pod_spec
 from chartgen.schema import consul_versions
@@ -91,9 +91,9 @@ def read_servers(objects: Objects) -> Servers | None:
     if data is None:
         return None
     spec, pod = get_map(data, "spec"), get_pod_spec(data)
-    pvc_template: Mapping[str, Any] = next(iter(list_child_maps(spec, "volumeClaimTemplates")), {})
+    pvc_template: Mapping[str, Any] = next(iter(list_maps(spec, "volumeClaimTemplates")), {})
     name = str(get_map(data, "metadata").get("name"))
-    volumes = [volume for volume in list_child_maps(pod, "volumes") if volume.get("name") == "consul-ca-cert"]
+    volumes = [volume for volume in list_maps(pod, "volumes") if volume.get("name") == "consul-ca-cert"]
     ca_source = (volumes[0].get("secret") or volumes[0].get("emptyDir")) if volumes else ""
     ca_source = ca_source or find_vault_secret(data, "serverca.crt")
     replicas = spec.get("replicas")
@@ -119,8 +119,7 @@ def _detect_features(statefulset: Mapping[str, Any], agents: Sequence[AgentGroup
     pod, configuration = get_pod_spec(statefulset), agents[0].configuration
     annotations = as_map(tree.get_value(statefulset, ("spec", "template", "metadata", "annotations")))
     secrets = {
-        str(volume.get("name")): get_map(volume, "secret").get("secretName")
-        for volume in list_child_maps(pod, "volumes")
+        str(volume.get("name")): get_map(volume, "secret").get("secretName") for volume in list_maps(pod, "volumes")
     }
     version = parse_consul_version(str(find_consul_container(pod).get("image", "")))
     features = {
@@ -143,7 +142,7 @@ def read_injector_namespace_flags(objects: Objects) -> dict[str, str] | None:
     data = find_workload(objects, "Deployment", "connect-injector")
     if data is None:
         return None
-    containers = list_child_maps(get_pod_spec(data), "containers")
+    containers = list_maps(get_pod_spec(data), "containers")
     text = json.dumps([[container.get("command"), container.get("args")] for container in containers])
     flags = dict(_FLAG.findall(text.replace("\\n", "\n")))
     return {name: flags[name].strip('",') for name in NAMESPACE_FLAGS if name in flags}
@@ -152,16 +151,14 @@ def read_injector_namespace_flags(objects: Objects) -> dict[str, str] | None:
 def find_workload(objects: Objects, kind: str, component: str) -> Mapping[str, Any] | None:
     """Return the first object with this kind and `component` label, or None."""
     for data in objects:
-        if data.get("kind") == kind and get_map(get_map(data, "metadata"), "labels").get("component") == component:
+        if data.get("kind") == kind and get_component(data) == component:
             return data
     return None
 
 
 def find_consul_container(pod: Mapping[str, Any]) -> Mapping[str, Any]:
     """Return the first container with "consul" in its name, or an empty map."""
-    return next(
-        (container for container in list_child_maps(pod, "containers") if "consul" in str(container.get("name"))), {}
-    )
+    return next((container for container in list_maps(pod, "containers") if "consul" in str(container.get("name"))), {})
 
 
 def read_agent_group(role: str, workload: Mapping[str, Any], objects: Objects) -> AgentGroup:
@@ -179,7 +176,7 @@ def read_agent_group(role: str, workload: Mapping[str, Any], objects: Objects) -
         configuration = tree.replace_value(
             configuration, tuple(key.split(" { ")), value.strip('"') if value[0] == '"' else value == "true"
         )
-    variable = next((entry for entry in list_child_maps(agent, "env") if entry.get("name") == "GOSSIP_KEY"), None)
+    variable = next((entry for entry in list_maps(agent, "env") if entry.get("name") == "GOSSIP_KEY"), None)
     key = configuration.get("encrypt") or (json.dumps(variable, sort_keys=True) if variable else "")
     gossip_key = str(key or find_vault_secret(workload, "gossip.txt"))
     return AgentGroup(role, configuration, extra_config, gossip_key, frozenset(_LOADED_VOLUME.findall(command)))
@@ -193,9 +190,7 @@ def iter_config_files(pod: Mapping[str, Any], objects: Objects) -> Iterator[tupl
     config_maps = [data for data in objects if data.get("kind") == "ConfigMap"]
     files_by_config_map = {str(get_map(data, "metadata").get("name")): get_map(data, "data") for data in config_maps}
     names = [
-        str(get_map(volume, "configMap").get("name"))
-        for volume in list_child_maps(pod, "volumes")
-        if "configMap" in volume
+        str(get_map(volume, "configMap").get("name")) for volume in list_maps(pod, "volumes") if "configMap" in volume
     ]
     # Consul reads the users' extra configuration last; the snapshot agent is a separate program
     for name in sorted(names, key=lambda name: "extra" in name):

@@ -6,8 +6,9 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
+from chartgen.impact.accessors import list_maps
 from chartgen.impact.advice_table import create_advice
-from chartgen.impact.normalize import list_child_maps, normalize_object
+from chartgen.impact.normalize import normalize_object
 from chartgen.impact.object_diff import Change
 from chartgen.impact.safe_changes import list_unverified_changes
 from chartgen.impact.servers import find_consul_container, find_workload
@@ -57,14 +58,14 @@ def _collect_storage_fields(statefulset: Mapping[str, Any]) -> dict[str, Any]:
     PVC templates are omitted, because they are immutable.
     """
     spec, pod = get_map(statefulset, "spec"), get_pod_spec(statefulset)
-    claims = {get_map(claim, "metadata").get("name") for claim in list_child_maps(spec, "volumeClaimTemplates")}
-    volumes = {volume.get("name"): volume for volume in list_child_maps(pod, "volumes")}
+    claims = {get_map(claim, "metadata").get("name") for claim in list_maps(spec, "volumeClaimTemplates")}
+    volumes = {volume.get("name"): volume for volume in list_maps(pod, "volumes")}
     agent = find_consul_container(pod)
     fields: dict[str, Any] = {"spec.ordinals": get_map(spec, "ordinals").get("start") or 0}
-    for container in (*list_child_maps(pod, "initContainers"), *list_child_maps(pod, "containers")):
+    for container in (*list_maps(pod, "initContainers"), *list_maps(pod, "containers")):
         prefix = f"containers[{container.get('name')}]"
         behavior = [container.get(key) for key in ("command", "args", "env", "lifecycle")]
-        for mount in list_child_maps(container, "volumeMounts"):
+        for mount in list_maps(container, "volumeMounts"):
             name, directory = mount.get("name"), str(mount.get("mountPath"))
             if container is agent and (name in claims or _is_mount_over_consul_files(directory)):
                 fields[f"{prefix}.volumeMounts[{directory}]"] = (mount, volumes.get(name))

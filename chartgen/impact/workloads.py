@@ -1,13 +1,14 @@
 """Predict how an upgrade affects pods: when they are replaced, how they scale, and when they read new configuration."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
 from itertools import product
 from typing import Any, NamedTuple
 
+from chartgen.impact.accessors import index_autoscalers, list_maps
 from chartgen.impact.consequences import Effect, create_effect
-from chartgen.impact.normalize import list_child_maps, normalize_object
+from chartgen.impact.normalize import normalize_object
 from chartgen.impact.object_diff import Change
 from chartgen.kubernetes.accessors import as_map, get_map
 from chartgen.kubernetes.pod_template import get_pod_spec
@@ -78,12 +79,12 @@ class WorkloadIndex:
     @cached_property
     def autoscalers(self) -> Mapping[str, str]:
         """A map from each autoscaled workload's title to its HorizontalPodAutoscaler's title, after the upgrade."""
-        return _index_autoscalers(self._new_objects)
+        return {title: _format_title(data) for title, data in index_autoscalers(self._new_objects).items()}
 
     @cached_property
-    def removed_autoscalers(self) -> Mapping[str, str]:
-        """Like `autoscalers`, but for the HorizontalPodAutoscalers that the upgrade removes."""
-        return _index_autoscalers(as_map(change.old) for change in self._changes if change.what == "removed")
+    def no_longer_autoscaled(self) -> set[str]:
+        """The titles of the workloads whose HorizontalPodAutoscalers the upgrade removes."""
+        return set(index_autoscalers(as_map(change.old) for change in self._changes if change.what == "removed"))
 
 
 def predict_workload_effects(change: Change, index: WorkloadIndex) -> Iterator[Effect]:
@@ -221,7 +222,7 @@ def _predict_scaling(change: Change, index: WorkloadIndex, autoscaler: str) -> E
         return create_effect(name, change, _REPLICAS, autoscaler=autoscaler, count=old_replicas)
     spec = get_map(normalize_object(as_map(change.new)), "spec")
     old, new = get_map(normalize_object(as_map(change.old)), "spec").get("replicas"), spec.get("replicas")
-    if not _has_replica_count(change.old) and change.title in index.removed_autoscalers:
+    if not _has_replica_count(change.old) and change.title in index.no_longer_autoscaled:
         return Effect("reloads", f"the replica count will be set to {new}", path=_REPLICAS)
     if not isinstance(old, int) or not isinstance(new, int) or old == new:
         return None
@@ -240,16 +241,6 @@ def _predict_scaling(change: Change, index: WorkloadIndex, autoscaler: str) -> E
 
 def _has_replica_count(workload: Mapping[str, Any] | None) -> bool:
     return get_map(workload, "spec").get("replicas") is not None
-
-
-def _index_autoscalers(objects: Iterable[Mapping[str, Any]]) -> dict[str, str]:
-    """Map the title of each autoscaled workload to the title of its HorizontalPodAutoscaler."""
-    autoscalers: dict[str, str] = {}
-    for data in objects:
-        if data.get("kind") == "HorizontalPodAutoscaler":
-            target = get_map(get_map(data, "spec"), "scaleTargetRef")
-            autoscalers.setdefault(f"{target.get('kind')}/{target.get('name')}", _format_title(data))
-    return autoscalers
 
 
 def _format_title(data: Mapping[str, Any]) -> str:
@@ -278,15 +269,15 @@ def predict_config_effect(change: Change, index: WorkloadIndex) -> Effect:
 def _map_config_references(workload: Mapping[str, Any]) -> dict[str, bool]:
     """Map the title of each ConfigMap and Secret that a workload uses to True if running pods see its updates."""
     spec = get_pod_spec(workload)
-    containers = [*list_child_maps(spec, "containers"), *list_child_maps(spec, "initContainers")]
-    mounts = [mount for container in containers for mount in list_child_maps(container, "volumeMounts")]
+    containers = [*list_maps(spec, "containers"), *list_maps(spec, "initContainers")]
+    mounts = [mount for container in containers for mount in list_maps(container, "volumeMounts")]
     variables = [[container.get("env"), container.get("envFrom")] for container in containers]
     sees_updates = {
         f"{kind}/{name}": False
         for kind in CONFIG_REFERENCE_FIELDS
         for name in find_referenced_config_names(variables, kind)
     }
-    volumes = {str(volume.get("name")): volume for volume in list_child_maps(spec, "volumes")}
+    volumes = {str(volume.get("name")): volume for volume in list_maps(spec, "volumes")}
     for mount, kind in product(mounts, CONFIG_REFERENCE_FIELDS):
         for name in find_referenced_config_names(volumes.get(str(mount.get("name"))), kind):
             title = f"{kind}/{name}"

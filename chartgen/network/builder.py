@@ -1,6 +1,7 @@
 """Collect the components and connections of a topology while the objects are read."""
 
 import re
+from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
@@ -21,37 +22,42 @@ class TopologyBuilder:
     """The objects of a release, and the components and connections found in them so far."""
 
     def __init__(self, objects: Sequence[Mapping[str, Any]]) -> None:
-        self.objects = objects
+        self._objects_by_kind: dict[Any, list[Mapping[str, Any]]] = defaultdict(list)
+        for data in objects:
+            self._objects_by_kind[data.get("kind")].append(data)
+        self.services = {str(get_map(data, "metadata").get("name")): data for data in self.select_objects("Service")}
         self.components: dict[str, Component] = {}
         self.jobs = [Workload(data) for data in self.select_objects("Job")]
         # the long-running workloads, and the configuration of the Consul agents among them, by component key
         self.workloads: dict[str, Workload] = {}
         self.agents: dict[str, AgentGroup] = {}
         self.config_files: dict[str, list[Mapping[str, Any]]] = {}
-        for data in self.select_objects(*WORKLOAD_KINDS):
+        self._keys_by_label: dict[tuple[str, str], list[str]] = defaultdict(list)
+        for data in (data for data in objects if data.get("kind") in WORKLOAD_KINDS):
             workload = Workload(data)
-            key = self._choose_key(workload)
+            key = _get_component_key(workload)
+            if not workload.description or key in self.workloads:
+                # an extra manifest is not one of Consul's components, even if it has the same `component` label
+                key = f"{workload.kind}/{workload.name}"
+                workload = Workload(data, role=key)
             self.workloads[key] = workload
+            for label, value in workload.labels.items():
+                self._keys_by_label[label, str(value)].append(key)
             if key in (SERVERS, "client"):
                 self.agents[key] = read_agent_group(key, data, objects)
                 self.config_files[key] = [options for _, options in iter_config_files(workload.pod, objects)]
         # the ports and purposes of each connection, by the connection without them and by whether it is gossip
         self._uses: dict[tuple[Connection, bool], dict[tuple[Port | None, str], None]] = {}
 
-    def _choose_key(self, workload: Workload) -> str:
-        if workload.role in ("ingress-gateway", "terminating-gateway"):
-            key = f"{workload.role}/{get_gateway_name(workload)}"
-        else:
-            key = workload.role
-        return key if workload.description and key not in self.workloads else f"{workload.kind}/{workload.name}"
-
-    def select_objects(self, *kinds: str) -> list[Mapping[str, Any]]:
-        """Return the objects of these kinds."""
-        return [data for data in self.objects if data.get("kind") in kinds]
+    def select_objects(self, kind: str) -> Sequence[Mapping[str, Any]]:
+        """Return the objects of a kind."""
+        return self._objects_by_kind[kind]
 
     def select_workloads(self, selector: Mapping[str, Any]) -> dict[str, Workload]:
         """Return the workloads whose pods have the selector's labels, by component key."""
-        return {key: workload for key, workload in self.workloads.items() if workload.has_labels(selector)}
+        # only the workloads with the rarest label are compared, because each gateway has a Service
+        keys = min((self._keys_by_label[label, str(value)] for label, value in selector.items()), key=len, default=[])
+        return {key: self.workloads[key] for key in keys if self.workloads[key].has_labels(selector)}
 
     @property
     def has_proxy_metrics(self) -> bool:
@@ -118,7 +124,7 @@ class TopologyBuilder:
 
     def find_service(self, address: Address) -> Mapping[str, Any] | None:
         """Return the release's Service that a host name refers to, directly or through one of its pods."""
-        for service in self.select_objects("Service"):
+        for service in filter(None, map(self.services.get, address.host.split(".")[:2])):
             name, namespace = (re.escape(str(get_map(service, "metadata").get(key))) for key in ("name", "namespace"))
             if re.fullmatch(rf"({name}-[0-9]+\.)?{name}(\.{namespace}(\.svc(\..*)?)?)?", address.host):
                 return service
@@ -209,9 +215,7 @@ class TopologyBuilder:
 
     def _has_mutual_rpc(self, key: str) -> bool:
         """Return whether an agent requires a client certificate for RPC."""
-        tls = get_map(self.agents[key].configuration, "tls")
-        options = {**get_map(tls, "defaults"), **get_map(tls, "internal_rpc")}
-        return self.get_tls_encryption(key) == "TLS" and bool(options.get("verify_incoming"))
+        return self.get_tls_encryption(key) == "TLS" and bool(self.agents[key].rpc_tls.get("verify_incoming"))
 
     def get_tls_encryption(self, key: str) -> str:
         """Return "TLS" if an agent has TLS enabled, and "none" otherwise."""
@@ -229,6 +233,12 @@ class TopologyBuilder:
         order = {key: index for index, key in enumerate(self.components)}
         connections = [connection._replace(uses=tuple(uses)) for (connection, _), uses in self._uses.items()]
         return sorted(connections, key=lambda connection: order[connection.source])
+
+
+def _get_component_key(workload: Workload) -> str:
+    """Return a workload's role, followed by its name if a release can have several workloads with that role."""
+    is_named = workload.role in ("ingress-gateway", "terminating-gateway")
+    return f"{workload.role}/{get_gateway_name(workload)}" if is_named else workload.role
 
 
 def get_gateway_name(workload: Workload) -> str:

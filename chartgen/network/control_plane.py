@@ -2,12 +2,13 @@
 
 from collections.abc import Iterator
 
+from chartgen.impact.accessors import list_maps
 from chartgen.kubernetes.accessors import get_map
 from chartgen.kubernetes.auto_join import list_strings
 from chartgen.network.addresses import parse_address, parse_port
 from chartgen.network.builder import API_PORT, TopologyBuilder
 from chartgen.network.model import EXTERNAL_SERVERS, KUBERNETES_API, REMOTE, SERVERS, Component, Port
-from chartgen.network.workloads import Workload, list_maps
+from chartgen.network.workloads import Workload
 
 _JOBS = "jobs"
 

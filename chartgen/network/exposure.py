@@ -3,11 +3,12 @@
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from chartgen.impact.accessors import get_component, list_maps
 from chartgen.kubernetes.accessors import get_map
 from chartgen.network.addresses import parse_address, parse_port
 from chartgen.network.builder import TopologyBuilder
 from chartgen.network.model import GATEWAY_PEERING, REMOTE, SERVERS, Component, Port, build_port
-from chartgen.network.workloads import Listener, list_maps
+from chartgen.network.workloads import Listener
 
 # the Services that are components of their own, by `component` label
 _SERVICE_TITLES = {"ui": "UI Service", "dns": "DNS Service"}
@@ -22,15 +23,16 @@ _CALLERS = {
 }
 # the ways into the cluster that lead to a pod's own node
 NODE_ROUTES = ("host port", "host network")
+# the way to a port that the mesh gateway announces, but that the chart does not open
+WAN_ADDRESS = "WAN address"
 
 
 def connect_entry_points(builder: TopologyBuilder) -> None:
     """Add the UI and DNS Services, and a connection for each port that is reachable from outside the cluster."""
-    services = {str(get_map(data, "metadata").get("name")): data for data in builder.select_objects("Service")}
-    for service in services.values():
+    for service in builder.services.values():
         _connect_service(builder, service)
     for ingress in builder.select_objects("Ingress"):
-        _connect_ingress(builder, get_map(ingress, "spec"), services)
+        _connect_ingress(builder, get_map(ingress, "spec"))
     for key, workload in builder.workloads.items():
         via = "host network" if workload.pod.get("hostNetwork") else "host port"
         for listener in builder.list_open_listeners(key):
@@ -85,7 +87,7 @@ def _add_caller(builder: TopologyBuilder, key: str) -> str:
 
 def get_service_key(service: Mapping[str, Any]) -> str:
     """Return the key of a Service that is a component of its own, or ""."""
-    label = str(get_map(get_map(service, "metadata"), "labels").get("component"))
+    label = str(get_component(service))
     return label if label in _SERVICE_TITLES else ""
 
 
@@ -136,7 +138,7 @@ def _iter_service_entries(spec: Mapping[str, Any], port: Mapping[str, Any]) -> I
         yield "external IP", port.get("port")
 
 
-def _connect_ingress(builder: TopologyBuilder, spec: Mapping[str, Any], services: Mapping[str, Any]) -> None:
+def _connect_ingress(builder: TopologyBuilder, spec: Mapping[str, Any]) -> None:
     """Add the connections through an Ingress, whose controller is assumed to listen on the standard ports."""
     default_rule = {"http": {"paths": [{"backend": spec.get("defaultBackend")}]}}
     for rule in (*list_maps(spec, "rules"), default_rule):
@@ -148,7 +150,7 @@ def _connect_ingress(builder: TopologyBuilder, spec: Mapping[str, Any], services
         )
         for path in list_maps(rule, "http", "paths"):
             backend = get_map(get_map(path, "backend"), "service")
-            service, wanted = services.get(str(backend.get("name")), {}), get_map(backend, "port")
+            service, wanted = builder.services.get(str(backend.get("name")), {}), get_map(backend, "port")
             for port, key, listener in _iter_endpoints(builder, service):
                 if (wanted.get("number") or wanted.get("name")) not in (port.get("port"), port.get("name")):
                     continue
@@ -192,7 +194,7 @@ def _is_announced(builder: TopologyBuilder, port: Port, via: str) -> bool:
 
 def _connect_gateway_entry(builder: TopologyBuilder, listener: Listener, port: Port, via: str) -> None:
     """Add each kind of traffic that other clusters send to an entry point of the mesh gateway."""
-    if via != "WAN address" and not _is_announced(builder, port, via):
+    if via != WAN_ADDRESS and not _is_announced(builder, port, via):
         purpose = "Only traffic that you route here, because the gateway announces another address"
         builder.connect(REMOTE, "mesh-gateway", [port], listener.encryption, purpose, via=via)
         return
@@ -215,4 +217,4 @@ def _connect_wan_address(builder: TopologyBuilder) -> None:
     if not any(_is_announced(builder, port, connection.via) for connection in entries for port in connection.ports):
         for listener in builder.workloads["mesh-gateway"].select_listeners("gateway"):
             port = build_port(parse_port(number), "TCP", listener.number)
-            _connect_gateway_entry(builder, listener, port, "WAN address")
+            _connect_gateway_entry(builder, listener, port, WAN_ADDRESS)

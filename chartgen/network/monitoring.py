@@ -5,11 +5,12 @@ import re
 from collections.abc import Iterator
 from contextlib import suppress
 
+from chartgen.impact.accessors import list_maps
 from chartgen.kubernetes.accessors import get_map
 from chartgen.network.addresses import Address, parse_address, parse_port
 from chartgen.network.builder import TopologyBuilder
 from chartgen.network.model import MESH, SERVERS, Port
-from chartgen.network.workloads import Workload, list_maps
+from chartgen.network.workloads import Workload
 from chartgen.values import tree
 
 _PROMETHEUS, _DATADOG, _COLLECTOR = "prometheus", "datadog", "consul-telemetry-collector"
@@ -21,7 +22,7 @@ def connect_monitoring(builder: TopologyBuilder) -> None:
     injector = builder.workloads.get("connect-injector")
     for key, workload in builder.workloads.items():
         # a gateway opens its metrics port only if the injector configures its proxy to do so
-        if workload.role.endswith("-gateway") and not builder.has_proxy_metrics:
+        if workload.description and workload.role.endswith("-gateway") and not builder.has_proxy_metrics:
             continue
         for port in _iter_scraped_ports(builder, workload):
             if (listener := workload.find_listener(port)) is not None:

@@ -3,12 +3,13 @@
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from chartgen.impact.accessors import list_maps
 from chartgen.kubernetes.accessors import get_map
 from chartgen.network.addresses import parse_port
 from chartgen.network.builder import TopologyBuilder
 from chartgen.network.exposure import get_service_key
 from chartgen.network.model import OpenPort, Port, build_port
-from chartgen.network.workloads import Listener, list_maps
+from chartgen.network.workloads import Listener
 
 
 def list_open_ports(builder: TopologyBuilder) -> tuple[OpenPort, ...]:

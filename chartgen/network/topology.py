@@ -3,12 +3,13 @@
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
+from chartgen.impact.accessors import index_autoscalers, list_maps
 from chartgen.kubernetes import image_name
 from chartgen.kubernetes.accessors import get_map
 from chartgen.network import agents, control_plane, data_plane, exposure, monitoring, open_ports
 from chartgen.network.builder import WORKLOAD_KINDS, TopologyBuilder, get_gateway_name
 from chartgen.network.model import SERVERS, Component, Topology
-from chartgen.network.workloads import Workload, list_maps
+from chartgen.network.workloads import Workload
 
 # the kinds of objects that a topology is derived from
 KINDS = (*WORKLOAD_KINDS, "ConfigMap", "HorizontalPodAutoscaler", "Ingress", "Job", "PodMonitor", "Service")
@@ -20,9 +21,14 @@ def derive_topology(objects: Sequence[Mapping[str, Any]], restarted: Collection[
     `restarted` has the kind and name of each workload whose pods an upgrade restarts.
     """
     builder = TopologyBuilder(objects)
+    autoscalers = index_autoscalers(objects)
     for key in sorted(builder.workloads, key=lambda key: key != SERVERS):
         workload = builder.workloads[key]
         _add_workload(builder, key, workload, will_restart=(workload.kind, workload.name) in restarted)
+        autoscaler = autoscalers.get(f"{workload.kind}/{workload.name}")
+        builder.add_details(key, size=_describe_size(workload, autoscaler, "server" if key == SERVERS else "pod"))
+    if SERVERS in builder.workloads:
+        builder.add_details(SERVERS, **_describe_servers(builder, builder.workloads[SERVERS]))
     control_plane.connect_to_servers(builder)
     agents.connect_agents(builder)
     data_plane.connect_proxies(builder)
@@ -35,30 +41,24 @@ def derive_topology(objects: Sequence[Mapping[str, Any]], restarted: Collection[
 
 def _add_workload(builder: TopologyBuilder, key: str, workload: Workload, *, will_restart: bool) -> None:
     """Add the component for a Deployment, StatefulSet or DaemonSet."""
-    # other workloads, such as extra manifests, have their kind and name as the key
-    is_known = key.partition("/")[0] == workload.role
     builder.components[key] = Component(
         key=key,
-        role=workload.role if is_known else key,
-        title=workload.description["title"] if is_known else workload.kind,
+        role=workload.role,
+        title=workload.description.get("title", workload.kind),
         location="node" if workload.kind == "DaemonSet" else "cluster",
         is_installed=True,
-        name="" if key == workload.role else get_gateway_name(workload),
+        name="" if workload.description and key == workload.role else get_gateway_name(workload),
         will_restart=will_restart,
     )
-    builder.add_details(key, size=_describe_size(builder, workload, "server" if key == SERVERS else "pod"))
-    if key == SERVERS:
-        builder.add_details(key, **_describe_servers(builder, workload))
 
 
-def _describe_size(builder: TopologyBuilder, workload: Workload, noun: str) -> str:
+def _describe_size(workload: Workload, autoscaler: Mapping[str, Any] | None, noun: str) -> str:
     """Describe how many pods a workload runs, such as "3 servers", "2–5 pods" or "one per node"."""
     if workload.kind == "DaemonSet":
         return "one per node"
-    for autoscaler in builder.select_objects("HorizontalPodAutoscaler"):
+    if autoscaler is not None:
         spec = get_map(autoscaler, "spec")
-        if get_map(spec, "scaleTargetRef").get("name") == workload.name:
-            return f"{spec.get('minReplicas') or 1}–{spec.get('maxReplicas')} {noun}s"
+        return f"{spec.get('minReplicas') or 1}–{spec.get('maxReplicas')} {noun}s"
     replicas = 1 if workload.spec.get("replicas") is None else workload.spec["replicas"]
     return f"{replicas} {noun}{'s' * (replicas != 1)}"
 

@@ -7,6 +7,7 @@ from functools import cached_property
 from typing import Any, NamedTuple
 
 from chartgen import bundle
+from chartgen.impact.accessors import get_annotations, list_maps
 from chartgen.kubernetes.accessors import as_map, get_map, iter_list_items
 
 # a flag in a list of arguments or in a shell script; its value may be quoted
@@ -40,7 +41,7 @@ class Workload:
         template = get_map(self.spec, "template")
         self.pod = get_map(template, "spec")
         self.labels = get_map(get_map(template, "metadata"), "labels")
-        self.annotations = get_map(get_map(template, "metadata"), "annotations")
+        self.annotations = get_annotations(template)
         # the demo Prometheus is also labeled `component: server`
         is_prometheus = self.labels.get("app") == "prometheus" and self.name == "prometheus-server"
         self.role = role or ("prometheus" if is_prometheus else str(self.labels.get("component")))
@@ -160,11 +161,6 @@ def _build_listener(port: Mapping[str, Any], row: Mapping[str, Any]) -> Listener
         clients=row.get("clients", ""),
         on_demand=row.get("on_demand", False),
     )
-
-
-def list_maps(node: Any, *keys: str) -> list[Mapping[str, Any]]:
-    """Return the maps in the list at `keys`."""
-    return [item for _, item in iter_list_items(node, *keys) if isinstance(item, dict)]
 
 
 def group_open_ports(role: str, objects: Iterable[Mapping[str, Any]]) -> dict[str, list[dict[str, Any]]]:

@@ -11,7 +11,8 @@ from dataclasses import dataclass, field
 from typing import Any
 
 import chartgen
-from chartgen.impact import effects, immutable, workloads
+from chartgen.impact import immutable, workloads
+from chartgen.impact.accessors import is_hook
 from chartgen.impact.object_diff import Change, diff_objects
 from chartgen.kubernetes import manifest_reader
 from tests.cluster.api import GONE, Api, Response, UnknownKind
@@ -127,10 +128,7 @@ def list_object_changes(old: Iterable[Mapping[str, Any]], new: Iterable[Mapping[
     return [
         one
         for one in diff_objects(old, new, NAMESPACE)
-        if one.what == "changed"
-        and one.kind not in GONE
-        and not effects.is_hook(one.old)
-        and not effects.is_hook(one.new)
+        if one.what == "changed" and one.kind not in GONE and not is_hook(one.old) and not is_hook(one.new)
     ]
 
 

@@ -1,9 +1,12 @@
 """The components and connections that are derived from objects."""
 
+import cProfile
+import pstats
 from typing import Any
 
 import pytest
 
+from chartgen.diagram.mermaid import render_mermaid
 from chartgen.network.addresses import Address, parse_address
 from chartgen.network.model import format_ports
 from chartgen.network.topology import derive_topology
@@ -164,3 +167,26 @@ def test_secondary_servers_verify_logins_at_the_auth_method_host() -> None:
     connections = derive_topology(get_objects(ROOT / "examples" / "federation-secondary.yaml")).connections
     [login] = [each for each in connections if each.source == "server" and each.purpose == "Verifies ACL logins"]
     assert [port.number for port in login.ports] == [6443]
+
+
+def test_extra_workload_with_the_label_of_the_servers_is_not_a_server() -> None:
+    objects = list_objects(TLS)
+    servers = next(data for data in objects if data["kind"] == "StatefulSet")
+    topology = derive_topology([*objects, {**servers, "metadata": {**servers["metadata"], "name": "copy"}}])
+    assert topology.components["StatefulSet/copy"].full_title == "StatefulSet copy"
+    assert topology.components["server"].details["size"] == "1 server"
+
+
+def test_work_grows_linearly_with_the_gateways() -> None:
+    """Function calls stand for time, because their number does not depend on the machine."""
+
+    def count_calls(gateways: int) -> int:
+        names = [{"name": f"gateway-{number}"} for number in range(gateways)]
+        objects = list_objects({"ingressGateways": {"enabled": True, "gateways": names}})
+        # fills the caches of tables and regular expressions
+        derive_topology(objects)
+        with cProfile.Profile() as profile:
+            render_mermaid(derive_topology(objects))
+        return int(pstats.Stats(profile).total_calls)
+
+    assert count_calls(80) < 4 * count_calls(20)

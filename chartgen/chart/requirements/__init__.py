@@ -12,6 +12,8 @@ from chartgen.chart.requirements.workloads import (
     describe_workload,
     list_volumes,
 )
+from chartgen.impact.accessors import index_autoscalers
+from chartgen.impact.normalize import FIELD_GROUPS
 from chartgen.kubernetes.merge_keys import is_built_in_api_version
 from chartgen.manifests.pod_security import LEVELS, PodSecurityLevel
 
@@ -25,14 +27,6 @@ __all__ = [
     "Workload",
     "derive_requirements",
 ]
-
-# the kinds without a namespace that the chart renders, and those that are common in extra manifests
-CLUSTER_SCOPED_KINDS = frozenset((
-    "APIService", "ClusterRole", "ClusterRoleBinding", "CustomResourceDefinition", "GatewayClass", "IngressClass",
-    "MutatingWebhookConfiguration", "Namespace", "PersistentVolume", "PodSecurityPolicy", "PriorityClass",
-    "RuntimeClass", "SecurityContextConstraints", "StorageClass", "ValidatingAdmissionPolicy",
-    "ValidatingAdmissionPolicyBinding", "ValidatingWebhookConfiguration",
-))  # fmt: skip
 
 
 class Requirements(NamedTuple):
@@ -97,7 +91,7 @@ def derive_requirements(
     objects = tuple(objects)
     # the fields of a custom resource have no known meaning, even if it shares its kind with a built-in object
     built_in = [data for data in objects if is_built_in_api_version(str(data["apiVersion"]))]
-    autoscalers = [data for data in built_in if data["kind"] == "HorizontalPodAutoscaler"]
+    autoscalers = index_autoscalers(built_in)
     workloads = tuple(filter(None, (describe_workload(data, namespace, autoscalers) for data in built_in)))
     return Requirements(
         namespace=namespace,
@@ -105,6 +99,6 @@ def derive_requirements(
         volumes=tuple(volume for data in built_in for volume in list_volumes(data, namespace)),
         secrets=list_secret_requirements(built_in, workloads, values, release, namespace),
         cluster_objects=tuple(
-            (data["kind"], data["metadata"]["name"]) for data in objects if data["kind"] in CLUSTER_SCOPED_KINDS
+            (data["kind"], data["metadata"]["name"]) for data in objects if data["kind"] in FIELD_GROUPS["cluster_wide"]
         ),
     )

@@ -1,9 +1,10 @@
 """What a chart's pods require: nodes, resources, host ports and volumes."""
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
 from chartgen.findings import KeyPath
+from chartgen.impact.accessors import get_annotations
 from chartgen.kubernetes.accessors import as_map, get_map, iter_list_items
 from chartgen.kubernetes.pod_template import find_pod_template_path
 from chartgen.kubernetes.resources import UNIT, sum_pod_amounts
@@ -135,19 +136,22 @@ class Volume(NamedTuple):
 
 
 def describe_workload(
-    data: Mapping[str, Any], namespace: str, autoscalers: Iterable[Mapping[str, Any]] = ()
+    data: Mapping[str, Any], namespace: str, autoscalers: Mapping[str, Mapping[str, Any]] = {}
 ) -> Workload | None:
-    """Return the workload of an object, or None if it creates no pods. `namespace` is the release's namespace."""
+    """Return the workload of an object, or None if it creates no pods.
+
+    `namespace` is the release's namespace, and `autoscalers` is the result of `index_autoscalers`.
+    """
     path = find_pod_template_path(data)
     if path is None:
         return None
     metadata = data["metadata"]
-    events = str(get_map(metadata, "annotations").get("helm.sh/hook") or "").split(",")
+    events = str(get_annotations(data).get("helm.sh/hook") or "").split(",")
     return Workload(
         kind=data["kind"],
         name=metadata["name"],
         namespace=metadata.get("namespace") or namespace,
-        pods=_count_pods(data, autoscalers),
+        pods=_count_pods(data, autoscalers.get(f"{data['kind']}/{metadata['name']}")),
         hooks=tuple(filter(None, map(str.strip, events))),
         data=data,
         template_path=path,
@@ -163,16 +167,14 @@ def list_volumes(data: Mapping[str, Any], namespace: str) -> Iterator[Volume]:
     elif kind == "StatefulSet":
         for _, template in iter_list_items(data, "spec", "volumeClaimTemplates"):
             template_name = str(get_map(template, "metadata").get("name"))
-            yield Volume(kind, name, namespace, _count_pods(data, ()) or 0, template_name, get_map(template, "spec"))
+            yield Volume(kind, name, namespace, _count_pods(data) or 0, template_name, get_map(template, "spec"))
 
 
-def _count_pods(data: Mapping[str, Any], autoscalers: Iterable[Mapping[str, Any]]) -> int | None:
+def _count_pods(data: Mapping[str, Any], autoscaler: Mapping[str, Any] | None = None) -> int | None:
     """Return how many pods an object runs at least, or None for a DaemonSet."""
     if data["kind"] == "DaemonSet":
         return None
     count = get_map(data, "spec").get("parallelism" if data["kind"] == "Job" else "replicas")
-    for autoscaler in autoscalers:
-        target = get_map(autoscaler["spec"], "scaleTargetRef")
-        if (target.get("kind"), target.get("name")) == (data["kind"], data["metadata"]["name"]):
-            count = autoscaler["spec"].get("minReplicas")
+    if autoscaler is not None:
+        count = autoscaler["spec"].get("minReplicas")
     return count if isinstance(count, int) else 1

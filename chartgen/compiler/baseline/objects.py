@@ -10,7 +10,7 @@ from dataclasses import replace
 from typing import Any
 
 from chartgen.findings import Rejected
-from chartgen.impact.effects import is_hook
+from chartgen.impact.accessors import is_hook
 from chartgen.impact.object_diff import get_identity, is_equivalent_object
 from chartgen.impact.workloads import find_referenced_config_names
 from chartgen.kubernetes.pod_template import get_pod_spec

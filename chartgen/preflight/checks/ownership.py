@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from chartgen.findings import Finding
 from chartgen.findings.hints import set_to, suggest_command
-from chartgen.impact.effects import is_hook
+from chartgen.impact.accessors import is_hook
 from chartgen.preflight.checklist import check
 from chartgen.preflight.checks.crds import CRD, EXISTING_CRDS_KEY, list_gateway_api_crds
 from chartgen.preflight.checks.webhooks import list_other_injectors

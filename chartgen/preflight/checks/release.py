@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from chartgen.findings import Finding
 from chartgen.findings.hints import suggest_command
-from chartgen.impact.effects import is_hook
+from chartgen.impact.accessors import is_hook
 from chartgen.preflight.checklist import check
 from chartgen.preflight.checks.ownership import list_field_conflicts
 from chartgen.preflight.cluster.live_objects import get_labels

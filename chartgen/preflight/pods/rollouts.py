@@ -9,6 +9,7 @@ from typing import Any
 from chartgen.chart.requirements.workloads import Workload, describe_workload
 from chartgen.findings import KeyPath
 from chartgen.findings.hints import Hint, combine_hints, set_to
+from chartgen.impact.accessors import index_autoscalers
 from chartgen.kubernetes.accessors import as_map, get_map
 from chartgen.kubernetes.resources import parse_amount
 from chartgen.kubernetes.selectors import is_selected_by
@@ -127,7 +128,7 @@ class Rollout:
 
 def plan_rollouts(installation: Installation, cluster: Snapshot) -> list[Rollout]:
     """Return the rollout of each workload. Raise `NotReadError` if the pods of an existing release are unknown."""
-    autoscalers = installation.list_objects("HorizontalPodAutoscaler")
+    autoscalers = index_autoscalers(installation.list_objects("HorizontalPodAutoscaler"))
     running = {installation.make_query(data): data for data in installation.deployed_objects}
     rollouts = []
     for document, data in zip(installation.documents, installation.objects, strict=True):
