@@ -1,1 +1,1 @@
-"""The language server, which provides `check`, `explain` and `fix` while a values file is being edited."""
+"""The language server, which provides `check`, `explain` and `fix` while values or manifests are being edited."""

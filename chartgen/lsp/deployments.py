@@ -48,13 +48,14 @@ class DocumentDeployments(NamedTuple):
     def iter_findings(self, options: Options, local_name: str) -> Iterator[Finding]:
         """Yield the deployments' findings, with the document's file name replaced by `local_name` in each span."""
         for finding in merge_findings([check_deployment(deployment, options) for deployment in self.deployments]):
-            yield self.rename_spans(finding, local_name)
+            yield rename_file(finding, self.name, local_name)
 
-    def rename_spans(self, finding: Finding, local_name: str) -> Finding:
-        """Return a copy of a finding with the document's name replaced by `local_name` in every span."""
-        spans = (span._replace(source=local_name) if span.source == self.name else span for span in finding.spans)
-        parts = (self.rename_spans(part, local_name) for part in finding.parts)
-        return replace(finding, spans=tuple(spans), parts=tuple(parts))
+
+def rename_file(finding: Finding, name: str, local_name: str) -> Finding:
+    """Return a copy of a finding with a file's name replaced by `local_name` in every span."""
+    spans = (span._replace(source=local_name) if span.source == name else span for span in finding.spans)
+    parts = (rename_file(part, name, local_name) for part in finding.parts)
+    return replace(finding, spans=tuple(spans), parts=tuple(parts))
 
 
 class DeploymentIndex:

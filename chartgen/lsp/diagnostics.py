@@ -23,12 +23,11 @@ _SEVERITIES = {
 
 def list_diagnostics(analysis: DocumentAnalysis) -> list[lsp.Diagnostic]:
     """Return the document's diagnostics: findings located in it or without a location, and deprecation hints."""
-    diagnostics = []
-    for finding in report.sort_by_location((*analysis.findings, *analysis.manifest_findings)):
-        local_span = find_local_span(analysis, finding)
-        if local_span is None and any(span.line for span in finding.spans):
-            continue
-        diagnostics.append(_make_diagnostic(analysis, finding, local_span))
+    diagnostics = [
+        make_diagnostic(analysis, finding)
+        for finding in report.sort_by_location((*analysis.findings, *analysis.manifest_findings))
+        if find_local_span(analysis, finding) is not None or not any(span.line for span in finding.spans)
+    ]
     return [*diagnostics, *_iter_deprecation_hints(analysis)]
 
 
@@ -64,8 +63,9 @@ def find_local_span(analysis: DocumentAnalysis, finding: Finding) -> Span | None
     return next((span for span in finding.spans if span.source == analysis.project.name and span.line), None)
 
 
-def _make_diagnostic(analysis: DocumentAnalysis, finding: Finding, local_span: Span | None) -> lsp.Diagnostic:
-    """Convert a finding to an LSP diagnostic at `local_span`, or at the start of the document."""
+def make_diagnostic(analysis: DocumentAnalysis, finding: Finding) -> lsp.Diagnostic:
+    """Convert a finding to an LSP diagnostic at its first location in the document, or else at the start."""
+    local_span = find_local_span(analysis, finding)
     # rule pages ship with chartgen
     page = bundled_paths.RULE_PAGES / f"{finding.code}.md"
     has_page = rules.has_rule_page(finding.code) and page.is_file()

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import chdir, suppress
-from dataclasses import replace
 from functools import lru_cache
 from pathlib import Path
 
@@ -12,7 +11,8 @@ from chartgen.compiler.options import Options
 from chartgen.discovery import classify, declarations
 from chartgen.discovery.snapshot import Snapshot
 from chartgen.findings import Finding, Rejected, apply_strictness
-from chartgen.lsp.analysis import ClientSettings, ProjectContext, load_layers
+from chartgen.lsp.configuration import ClientSettings, ProjectContext, load_layers
+from chartgen.lsp.deployments import rename_file
 from chartgen.mesh.context import Installation
 from chartgen.mesh.files import list_manifest_files
 from chartgen.mesh.loader import ManifestSet, load_manifests
@@ -66,7 +66,7 @@ class ManifestChecker:
             )
         result = check_groups(manifests.groups, self._installations[file, settings], only_files={name})
         findings = ManifestSelector(manifests.files, context.build_file.selection).select(result.findings)
-        local = (_rename_file(finding, name, context.name) for finding in findings if finding.spans[0].source == name)
+        local = (rename_file(finding, name, context.name) for finding in findings if finding.spans[0].source == name)
         return apply_strictness(local, strict=settings.strict)
 
 
@@ -136,10 +136,3 @@ def _iter_repository_installations(
                 owner = classify.classify_file(Path(name), values.data, Path(snapshot.repository.root), text=text)
                 if owner == classify.FileClassification("ours"):
                     yield name, installations.load_installation(LoadedValues((values,)), options)
-
-
-def _rename_file(finding: Finding, name: str, local_name: str) -> Finding:
-    return replace(
-        finding,
-        spans=tuple(span._replace(source=local_name) if span.source == name else span for span in finding.spans),
-    )

@@ -20,13 +20,8 @@ from pygls.lsp.server import LanguageServer
 
 from chartgen.discovery import declarations
 from chartgen.lsp import actions, annotations, completion, diagnostics, hover, navigation, outline
-from chartgen.lsp.analysis import (
-    ClientSettings,
-    DocumentAnalysis,
-    analyze_document,
-    find_project_context,
-    parse_client_settings,
-)
+from chartgen.lsp.analysis import DocumentAnalysis, analyze_document
+from chartgen.lsp.configuration import ClientSettings, find_project_context, parse_client_settings
 from chartgen.lsp.deployments import DeploymentIndex
 from chartgen.lsp.manifests import ManifestChecker
 from chartgen.lsp.text import DocumentText

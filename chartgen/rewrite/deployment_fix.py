@@ -76,16 +76,17 @@ class DeploymentFixer:
             if snapshot is before:
                 break
         results = [check_deployment(deployment, self._options) for deployment in snapshot.list_deployments(self._files)]
-        notes = [*unsafe.values(), *(() if unsafe_fixes else self._check_rollbacks(original, snapshot))]
+        rollback_risks = () if unsafe_fixes else self.iter_rollback_risks(original, snapshot)
+        notes = [*unsafe.values(), *(report_unsafe_rollback(risk, span) for risk, span in rollback_risks)]
         return DeploymentEdits(snapshot, fixed, [*merge_findings(results), *notes], [*manual.values()])
 
-    def _check_rollbacks(self, running: Snapshot, edited: Snapshot) -> Iterator[Finding]:
-        """Yield a note for each deployment that cannot safely roll back its edits."""
+    def iter_rollback_risks(self, running: Snapshot, edited: Snapshot) -> Iterator[tuple[str, Span]]:
+        """Yield the risk and the location of each deployment that cannot safely roll back its edits."""
         for old, new in zip(running.discovery.deployments, edited.discovery.deployments, strict=True):
             before, after = (deployment_values.merge_known_values(side.layers) for side in (old, new))
             release = deployment_values.build_release_context(old, self._options)
             if risk := safety.find_rollback_risk(before, after, release):
-                yield report_unsafe_rollback(risk, new.span)
+                yield risk, new.span
 
     def iter_fixable_findings(self, snapshot: Snapshot) -> Iterator[tuple[int, Finding, Fix]]:
         """Yield each fixable finding with the index of its deployment, deeper keys first."""

@@ -130,10 +130,7 @@ def fix_values_text(
 
 def _check_rollback(before: str, after: str, name: str, releases: Sequence[ReleaseContext]) -> list[Finding]:
     """Return a note if one of the releases cannot safely roll back the edit of a values file."""
-    if before == after:
-        return []
-    old, new = (source.read_text(text, "").data for text in (before, after))
-    risk = next(filter(None, (safety.find_rollback_risk(old, new, release) for release in releases)), "")
+    risk = find_edit_rollback_risk(before, after, releases)
     return [report_unsafe_rollback(risk, Span(name, 0, 0))] if risk else []
 
 
@@ -153,6 +150,14 @@ def find_edit_risk(before: str, after: str, releases: Sequence[ReleaseContext]) 
         return ""
     old, new = (source.read_text(text, "").data for text in (before, after))
     return next(filter(None, (safety.find_upgrade_risk(old, new, release) for release in releases)), "")
+
+
+def find_edit_rollback_risk(before: str, after: str, releases: Sequence[ReleaseContext]) -> str:
+    """Return why one of the releases cannot safely roll back a safe edit of a values file, or ""."""
+    if before == after:
+        return ""
+    old, new = (source.read_text(text, "").data for text in (before, after))
+    return next(filter(None, (safety.find_rollback_risk(old, new, release) for release in releases)), "")
 
 
 def report_unsafe_fix(fix: Fix, risk: str, span: Span) -> Finding:

@@ -50,7 +50,8 @@ def test_hover_is_shown(said: dict[str, Any]) -> None:
 
 
 def test_code_actions_fix_findings(said: dict[str, Any]) -> None:
-    assert said["actions"] == ["Rename server.replics to replicas", "Change global.logLevel to warn"]
+    titles = [title.partition(" (unsafe to roll back")[0] for title in said["actions"]]
+    assert titles == ["Rename server.replics to replicas", "Change global.logLevel to warn"]
     assert said["text"] == "server:\n  replicas: 3\nglobal:\n  logLevel: warn"
     assert said["left"] == 0
 

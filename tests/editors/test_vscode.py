@@ -104,7 +104,8 @@ def test_hover_is_shown(said: dict[str, Any]) -> None:
 
 
 def test_quick_fixes_are_offered(said: dict[str, Any]) -> None:
-    assert said["actions"] == ["Rename server.replics to replicas", "Ignore unknown-key on this line"]
+    titles = [title.partition(" (unsafe to roll back")[0] for title in said["actions"]]
+    assert titles == ["Rename server.replics to replicas", "Ignore unknown-key on this line"]
 
 
 def test_saving_applies_the_remaining_fixes(said: dict[str, Any]) -> None:

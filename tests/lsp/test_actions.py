@@ -42,7 +42,7 @@ MENDED = [
 
 @pytest.mark.parametrize(("text", "title", "after"), MENDED)
 def test_safe_fix_is_offered(client: Client, text: str, title: str, after: str) -> None:
-    action = next(one for one in list_actions(client, text) if one.title == title)
+    action = next(one for one in list_actions(client, text) if one.title.partition(" (unsafe to roll")[0] == title)
     assert action.kind == lsp.CodeActionKind.QuickFix
     assert action.is_preferred
     assert apply_edits(text.replace(CURSOR, ""), action.edit, client.uri("values.yaml")) == after
@@ -192,3 +192,14 @@ def test_unsafe_fix_is_labeled_and_left_out_of_fix_all(client: Client) -> None:
     assert not rename.is_preferred
     fixed = apply_edits(text.replace(CURSOR, ""), fix_all.edit, client.uri("values.yaml"))
     assert fixed == "fullnameoverride: mesh\nglobal:\n  datacenter: eu1\nserver:\n  replicas: 3\n"
+
+
+def test_fix_that_cannot_be_rolled_back_says_so(client: Client) -> None:
+    rename, _, fix_all = list_actions(client, "server:\n  replic¦s: 3\n")
+    for action in (rename, fix_all):
+        assert "(unsafe to roll back: adding servers is safe, but a rollback to 1 will lose quorum" in action.title
+
+
+def test_quick_fix_resolves_only_its_own_diagnostic(client: Client) -> None:
+    rename, *_ = list_actions(client, "global:\n  logLevl: debug\n  logJSO¦M: true\n")
+    assert [diagnostic.range.start.line for diagnostic in rename.diagnostics] == [2]

@@ -57,6 +57,16 @@ def test_unsaved_text_is_checked_with_its_deployment(editor, name, text, error):
     editor.close(name)
 
 
+def test_quick_fix_warns_of_an_unsafe_rollback(editor):
+    name, text = "flux/consul.yaml", format_flux_release("values:\n  server:\n    replics: 3")
+    (error,) = [found for found in editor.open(text, name) if found.code == "unknown-key"]
+    document = lsp.TextDocumentIdentifier(editor.uri(name))
+    params = lsp.CodeActionParams(document, error.range, lsp.CodeActionContext([error]))
+    actions = editor.request(lsp.TEXT_DOCUMENT_CODE_ACTION, params)
+    assert ["unsafe to roll back" in action.title for action in actions] == [True, True]
+    editor.close(name)
+
+
 @pytest.mark.parametrize(
     ("name", "text"),
     [

@@ -7,7 +7,8 @@ import pytest
 from chartgen import rules
 from chartgen.findings import Rejected
 from chartgen.lsp import indentation, tolerant_reader
-from chartgen.lsp.analysis import ClientSettings, DocumentAnalysis, ProjectContext, analyze_document
+from chartgen.lsp.analysis import DocumentAnalysis, analyze_document
+from chartgen.lsp.configuration import ClientSettings, ProjectContext, parse_client_settings
 from chartgen.lsp.text import DocumentText
 from chartgen.project import BuildFile
 from chartgen.values import source
@@ -175,3 +176,8 @@ def test_alias_of_an_unreadable_anchor_is_not_reported():
         if finding.code == "unknown-anchor"
     ]
     assert [finding.spans[0].line for finding in aliases] == [6]
+
+
+def test_settings_of_the_wrong_type_have_their_defaults() -> None:
+    settings = {name: [{}] for name in ("files", "strict", "consul", "kubeVersion", "base")}
+    assert parse_client_settings(settings) == ClientSettings()

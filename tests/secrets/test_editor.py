@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from chartgen.lsp import analysis, hover, outline
+from chartgen.lsp import analysis, configuration, hover, outline
 from chartgen.lsp import diagnostics as findings
 from chartgen.lsp.text import DocumentText
 
@@ -17,8 +17,8 @@ client:
 
 
 def test_diagnostics_hover_and_outline_have_no_secret(tmp_path: Path) -> None:
-    place = analysis.find_project_context(tmp_path / "values.yaml", [tmp_path])
-    result = analysis.analyze_document(DocumentText(VALUES), place, analysis.ClientSettings(files="all"))
+    place = configuration.find_project_context(tmp_path / "values.yaml", [tmp_path])
+    result = analysis.analyze_document(DocumentText(VALUES), place, configuration.ClientSettings(files="all"))
 
     diagnostics = findings.list_diagnostics(result)
     assert {"secret-in-values", "token-in-extra-config"} <= {diagnostic.code for diagnostic in diagnostics}
