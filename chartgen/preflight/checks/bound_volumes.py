@@ -48,9 +48,9 @@ def check_volume_nodes(installation: Installation, cluster: Snapshot) -> Iterato
     rollout = _find_rollout(volume, installation, cluster)
     staying = {pod["metadata"]["name"] for pod in rollout.live_pods if rollout.keeps_pods and "nodeName" in pod["spec"]}
     for pod, claim in claims.items():
-        if pod in staying or not is_bound(claim):
+        if pod in staying or not (name := claim["spec"].get("volumeName")):
             continue
-        live = cluster.get_object("PersistentVolume", claim["spec"]["volumeName"])
+        live = cluster.get_object("PersistentVolume", name)
         if not (terms := tree.get_value(live, ("spec", "nodeAffinity", "required", "nodeSelectorTerms"))):
             continue
         obstacles = [
@@ -65,7 +65,7 @@ def check_volume_nodes(installation: Installation, cluster: Snapshot) -> Iterato
         if autoscaler := suppliers.find_node_autoscaler(cluster):
             message += f"; {autoscaler} may add a suitable node"
         hint = suggest_command(
-            f"{cluster.kubectl} describe persistentvolume {claim['spec']['volumeName']}",
+            f"{cluster.kubectl} describe persistentvolume {name}",
             "make one of these nodes usable for the pod first. To see the volume's node affinity, run ",
         )
         location = rollout.locate(installation, ("nodeSelector",), ("affinity", "nodeAffinity"))
