@@ -63,7 +63,8 @@ def _find_committed_entry(root: Path, name: str, stored_index: index.Index) -> i
         return None
     metadata = source.read_file(str(directory / "Chart.yaml")).data
     matches = [entry for entry in stored_index.entries[name] if metadata.items() <= entry.items()]
-    if not index.is_index_entry(metadata) or matches[:1] == [*stored_index.entries[name][:1]]:
+    is_valid = index.is_index_entry(metadata) and index.try_parse_version(metadata["version"]) is not None
+    if not is_valid or matches[:1] == [*stored_index.entries[name][:1]]:
         return None
     return matches[0] if matches else next(_iter_chart_entries([directory]), None)
 
@@ -96,7 +97,7 @@ def _iter_chart_entries(charts: Iterable[Path]) -> Iterator[index.Entry]:
         if path.is_file():
             yield index.make_index_entry(metadata, compute_chart_digest(name, path), path.name)
         elif (path.name == name or path.parts[-2:] == (name, version)) and is_compiled_by_chartgen(
-            files["Chart.yaml"].decode()
+            files["Chart.yaml"].decode(errors="replace")
         ):
             yield index.make_index_entry(metadata, compute_chart_digest(name, path), f"{name}-{version}.tgz")
 

@@ -29,8 +29,7 @@ def format_readme(
     archive = f"{chart_yaml['name']}-{chart_yaml['version']}.tgz"
     rows = "".join(f"| {row['kind']} | {row['name']} |\n" for row in objects)
     value_rows = "".join(
-        f"| {format_code_cell(path)} | {format_code_cell(formatted)} |\n"
-        for path, formatted in _iter_overrides(values, schema.load_defaults(), ())
+        _format_value_row(path, value) for path, value in _iter_overrides(values, schema.load_defaults(), ())
     )
     values_table = (
         f"| key | value |\n|---|---|\n{value_rows}" if value_rows else "All values are the official chart's defaults.\n"
@@ -76,22 +75,25 @@ def _format_install_values_section(values: Mapping[str, Any], install_values: Se
     """Return the README section that lists the install-time values and their defaults, or "" if there are none."""
     if not install_values:
         return ""
-    rows = "".join(
-        f"| {format_code_cell(format_path(path))} | {format_code_cell(scalar.format_truncated_json(redact_for_publishing(tree.get_value(values, path), path)))} |\n"
-        for path in install_values
-    )
+    rows = "".join(_format_value_row(path, tree.get_value(values, path)) for path in install_values)
     return (
         "## Install-time values\n\n"
         f"Set these with `--set` or in a values file:\n\n| key | default |\n|---|---|\n{rows}\n"
     )
 
 
-def _iter_overrides(node: Any, default: Any, path: tuple[str, ...]) -> Iterator[tuple[str, str]]:
-    """Yield the dotted path and the redacted, shortened form of each value that differs from its default."""
+def _format_value_row(path: KeyPath, value: Any) -> str:
+    """Format a table row with a key and its redacted, shortened value."""
+    text = scalar.format_truncated_json(redact_for_publishing(value, path))
+    return f"| {format_code_cell(format_path(path))} | {format_code_cell(text)} |\n"
+
+
+def _iter_overrides(node: Any, default: Any, path: KeyPath) -> Iterator[tuple[KeyPath, Any]]:
+    """Yield the path and the value of each key that differs from its default."""
     if isinstance(node, dict) and node and isinstance(default, dict):
         for key, item in node.items():
             if item is not default.get(key):
                 yield from _iter_overrides(item, default.get(key), (*path, key))
     # Helm drops nulls from a chart's own values
     elif drop_nulls(node) != drop_nulls(default):
-        yield format_path(path), scalar.format_truncated_json(redact_for_publishing(node, path))
+        yield path, node

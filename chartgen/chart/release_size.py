@@ -33,7 +33,7 @@ def check_release_size(chart: Chart, merged: MergedValues) -> Iterator[Finding]:
     # other charts are far below the limit, and measuring takes as long as rendering
     if sum(len(text) for _, text in values.iter_strings(merged.user)) <= _LARGE_CHARACTERS and not has_baseline:
         return
-    size = estimate_secret_size(chart, within=MAX_SECRET_BYTES * _WARNING_PERCENT // 100)
+    size = _estimate_secret_size(chart, within=MAX_SECRET_BYTES * _WARNING_PERCENT // 100)
     percent = round(100 * size / MAX_SECRET_BYTES)
     if percent < _WARNING_PERCENT:
         return
@@ -54,7 +54,7 @@ def check_release_size(chart: Chart, merged: MergedValues) -> Iterator[Finding]:
     )
 
 
-def estimate_secret_size(chart: Chart, *, within: int = 0) -> int:
+def _estimate_secret_size(chart: Chart, *, within: int) -> int:
     """Estimate the size of the Helm release's Secret in bytes.
 
     If a quickly computed upper bound is at most `within`, return that bound instead.

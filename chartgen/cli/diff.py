@@ -21,8 +21,9 @@ from chartgen.cli.output import Output
 from chartgen.cli.target import print_commands
 from chartgen.compiler.options import Options
 from chartgen.compiler.selection import Selection
-from chartgen.diff import charts, comment, difference, gate, upgrade
+from chartgen.diff import charts, comment, gate, upgrade
 from chartgen.diff.difference import UpgradeDiff
+from chartgen.diff.json_report import serialize_diff
 from chartgen.diff.state import ReleaseState
 from chartgen.diff.text import format_diff
 from chartgen.findings import Finding, Rejected
@@ -283,9 +284,7 @@ def _print_difference(
         dict.fromkeys((*gaps, *old_state.findings, *new_state.findings, *check_install_values(old_state, new_state)))
     )
     if output.format == "json":
-        output.write_json(
-            findings, difference=difference.serialize_diff(result), target=serialize_target(new_state.target)
-        )
+        output.write_json(findings, difference=serialize_diff(result), target=serialize_target(new_state.target))
         return
     output.warn(findings)
     if description := describe_target(new_state.target):
@@ -309,7 +308,7 @@ def _format_chart_details(output: Output, objects: Sequence[str], result: Upgrad
     In text format, return None unless --verbose, --object or --spelling asks for details.
     """
     if output.format == "json":
-        return difference.serialize_diff(result)
+        return serialize_diff(result)
     if output.format == "markdown":
         return comment.format_diff_comment(result, spelling=spelling)
     return (

@@ -6,7 +6,7 @@ from typing import Any
 
 from chartgen.cli.exit_codes import get_exit_code
 from chartgen.cli.output import Output, format_chart_counts, format_table
-from chartgen.diff.difference import serialize_diff
+from chartgen.diff.json_report import serialize_diff
 from chartgen.diff.text import format_diff
 from chartgen.findings import Finding
 from chartgen.preflight.checks.upgrade import MANUAL_STEPS_CODE

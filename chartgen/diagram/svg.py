@@ -58,7 +58,7 @@ def render_svg(new: Topology, old: Topology | None = None, title: str = "Topolog
         f'<svg class="diagram {name}" xmlns="http://www.w3.org/2000/svg" width="{layout.width}" height="{height}" '
         f'viewBox="0 0 {layout.width} {height}" role="img" aria-labelledby="{name}-title" aria-describedby="{name}-text">',
         f'<title id="{name}-title">{_escape(title)}</title>',
-        f'<desc id="{name}-text">{_escape(" ".join(describe_scene(scene)))}</desc>',
+        f'<desc id="{name}-text">{_escape(" ".join(_describe_scene(scene)))}</desc>',
         f"<style>\n{bundle.read_bundled_file('templates/_page/diagram.css').decode()}</style>",
         '<g aria-hidden="true">',
         _draw_rect(Rect(0, 0, layout.width, height), "canvas", 8),
@@ -72,7 +72,7 @@ def render_svg(new: Topology, old: Topology | None = None, title: str = "Topolog
     return "\n".join(parts)
 
 
-def describe_scene(scene: Scene) -> Iterator[str]:
+def _describe_scene(scene: Scene) -> Iterator[str]:
     """Yield the sentences of the diagram's text alternative."""
     for box in scene.boxes.values():
         notes = ", ".join(filter(None, (box.status, "outside the cluster" * (box.component.location == "outside"))))

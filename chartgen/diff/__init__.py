@@ -85,17 +85,16 @@ def compile_values_state(name: str, loaded: LoadedValues, options: Options, targ
     if result.chart is None:
         raise Rejected(result.findings)
     chart = result.chart
-    objects = list(chart.objects(target.release, target.namespace, upgrade=True))
+    objects = tuple(data for _, data in chart.objects(target.release, target.namespace, upgrade=True))
     renamed_images = chart.done.renamed if chart.done is not None else {}
     with chart.target.use_consul():
         rejected_keys = charts.find_rejected_release_keys(target, chart.values, options.late, renamed_images)
     return ReleaseState(
         name,
         "values",
-        tuple(data for _, data in objects),
+        objects,
         chart.values,
         loaded.sources,
-        tuple(template for template, _ in objects),
         chart.diagnostics,
         flags=chart.flags,
         image_flag_sources=result.merged.sources[len(loaded.sources) :],
@@ -226,6 +225,10 @@ def load_state(
     if len(paths) == 1 and (
         objects := _parse_manifests(files.get_display_name(first_path), files.read_input(first_path))
     ):
+        if flags:
+            message = f"cannot compare: {name} sets values, but manifests are already rendered"
+            hint = "remove the assignments, or pass the values file or the chart instead of the manifests"
+            raise Rejected([Finding("cannot-compare", message, hint=hint)])
         running = resolve_target([inspect_manifests(objects)])
         return ReleaseState(name, "manifests", objects, target=target.with_consul_of(running))
     transforms = baseline_file.add_stored_baseline(inputs.files, options.transforms)

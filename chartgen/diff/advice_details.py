@@ -10,8 +10,7 @@ from chartgen import schema
 from chartgen.diff.consul_change import ConsulChange
 from chartgen.diff.state import ReleaseState
 from chartgen.findings import format_path
-from chartgen.impact.consequences import sort_by_severity
-from chartgen.impact.effects import HARMFUL_CONSEQUENCES
+from chartgen.impact.consequences import HARMFUL_CONSEQUENCES, sort_by_severity
 from chartgen.impact.steps import Advice, Step, ValueEdit
 from chartgen.schema import consul_versions
 from chartgen.values import tree

@@ -14,6 +14,7 @@ from chartgen.findings import KeyPath, Rejected
 from chartgen.kubernetes import manifest_reader
 from chartgen.kubernetes.accessors import as_map
 from chartgen.kubernetes.images import find_images
+from chartgen.render import components
 from chartgen.schema import consul_versions
 from chartgen.secrets.redact import redact_text
 from chartgen.target import Target, TargetCandidate, resolve_target
@@ -26,8 +27,6 @@ from chartgen.version import require_supported_format
 
 _CHART, _VALUES, _SCHEMA = "Chart.yaml", "values.yaml", "values.schema.json"
 _NO_INPUTS = ValuesArguments()
-# the annotation of charts that chartgen compiled
-_NAME_ANNOTATION = "chartgen/name"
 # templates of compiled charts that only validate the installation and produce no object
 _VALIDATION_TEMPLATES = ("frozen.yaml", "release-name.yaml")
 
@@ -53,7 +52,7 @@ def load_chart_state(
     chart_state = ReleaseState(path, "chart", (), chart=str(meta.get("name", "")), version=str(meta.get("version", "")))
     chart_state = replace(chart_state, target=target.with_consul_of(resolve_target([metadata.inspect_chart(meta)])))
     annotations = as_map(meta.get("annotations"))
-    is_compiled = _NAME_ANNOTATION in annotations
+    is_compiled = components.CHART_CONSTANTS["name_annotation"] in annotations
     with consul_versions.use_consul_version(metadata.get_consul_version(meta)):
         values = source.read_text(files.get(_VALUES) or b"{}", f"{path}/{_VALUES}")
         if is_compiled:
@@ -63,16 +62,17 @@ def load_chart_state(
             raise Rejected(loaded.findings)
         if not is_compiled:
             return replace(chart_state, objects=tuple(_render_with_helm(path, merge_sources(loaded.sources), target)))
-        sources = (*select_install_values(target, recompile.read_install_time_keys(meta)), *loaded.sources)
+        install_keys = recompile.read_install_time_keys(meta)
+        sources = (*select_install_values(target, install_keys), *loaded.sources)
         effective_values = merging.apply_defaults(merge_sources(sources), values.data) if sources else values.data
         objects = None
-        if not sources or _is_certain_to_accept_values(effective_values, values.data, files, meta):
+        if not sources or _is_certain_to_accept_values(effective_values, values.data, files, install_keys):
             objects = _render_compiled_chart(path, files, meta, effective_values, target)
         if objects is None:
             objects = _render_with_helm(path, merge_sources(sources), target)
         chart_state = replace(chart_state, objects=tuple(objects), values=effective_values, sources=(values, *sources))
         rejected_keys = find_rejected_release_keys(
-            target, values.data, recompile.read_install_time_keys(meta), metadata.parse_renamed_images(annotations)
+            target, values.data, install_keys, metadata.parse_renamed_images(annotations)
         )
         chart_state = replace(chart_state, rejected_keys=rejected_keys)
         return _add_build_details(chart_state, path, files, meta, target) if with_causes else chart_state
@@ -126,16 +126,13 @@ def find_rejected_release_keys(
     )
 
 
-def _list_install_paths(meta: Mapping[str, Any]) -> list[tuple[str, ...]]:
-    return [tuple(name.split(".")) for name in recompile.read_install_time_keys(meta)]
-
-
 def _is_certain_to_accept_values(
-    values: Mapping[str, Any], built: Mapping[str, Any], files: Mapping[str, bytes], meta: Mapping[str, Any]
+    values: Mapping[str, Any], built: Mapping[str, Any], files: Mapping[str, bytes], install_keys: Iterable[str]
 ) -> bool:
     """Return whether a compiled chart is certain to accept the values. If not, Helm must validate the values."""
     chart_schema = source.read_text(files.get(_SCHEMA) or b"{}", _SCHEMA).data
-    return frozen.is_accepted_override(values, built, _list_install_paths(meta), chart_schema)
+    install_paths = [tuple(key.split(".")) for key in install_keys]
+    return frozen.is_accepted_override(values, built, install_paths, chart_schema)
 
 
 def _render_compiled_chart(

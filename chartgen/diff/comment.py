@@ -12,7 +12,7 @@ from chartgen.diff.difference import (
     format_object_count,
     summarize_diff,
 )
-from chartgen.findings import Finding
+from chartgen.findings import Finding, truncate_text
 from chartgen.impact.consequences import sort_by_severity
 from chartgen.impact.effects import Impact
 from chartgen.impact.steps import Step
@@ -22,6 +22,9 @@ from chartgen.values.user_text import escape_markdown, format_code_block, format
 # a GitHub comment has at most 65,536 characters; this leaves room for a few lines around the text
 MAX_COMMENT_LENGTH = 64_000
 _MAX_PROBLEMS, _MAX_SENTENCE_LENGTH = 20, 1_500
+# the characters for the steps of one piece of advice
+_MAX_STEPS_LENGTH = 16_000
+_FULL_OUTPUT_HINT = "Run `chartgen diff` in a terminal for the full output."
 _CODE_SPAN = re.compile(r"`([^`]+)`")
 # findings that make a comparison less reliable
 _CAVEAT_CODES = ("no-merge-base", "no-release", "nothing-checked", "old-values-wrong")
@@ -41,7 +44,7 @@ def format_diff_comment(difference: UpgradeDiff, *, spelling: bool = False, find
             f"**Consul, {escape_markdown_sentence(advice.about)}: {label}.** {escape_markdown_sentence(advice.reason)}",
             "",
         ]
-        head += [line for number, step in enumerate(advice.steps, 1) for line in _format_step(number, step)]
+        head += _format_steps(advice.steps)
         head += ["", f"<sub>{advice.source}</sub>", ""]
     impacts = sort_by_severity(difference.select_visible_impacts(spelling=spelling))
     details = [_format_impact_details(impact, spelling) for impact in impacts if impact.change.what == "changed"]
@@ -58,10 +61,7 @@ def format_diff_comment(difference: UpgradeDiff, *, spelling: bool = False, find
     if len(fitting) < len(details):
         omitted.append(f"the details of {format_object_count(len(details) - len(fitting))}")
     if omitted:
-        fitting.append(
-            f"Omitted to fit GitHub's comment size limit: {', '.join(omitted)}. "
-            "Run `chartgen diff` in a terminal for the full output."
-        )
+        fitting.append(f"Omitted to fit GitHub's comment size limit: {', '.join(omitted)}. {_FULL_OUTPUT_HINT}")
     return "\n".join([*head, *fitting]).rstrip("\n") + "\n"
 
 
@@ -88,7 +88,7 @@ def format_problem_lines(findings: Sequence[Finding]) -> list[str]:
 
 def escape_markdown_sentence(text: str) -> str:
     """Escape a sentence for Markdown. Code spans are kept; other markup and @mentions are disabled."""
-    pieces = _CODE_SPAN.split(truncate_with_ellipsis(text, _MAX_SENTENCE_LENGTH).replace("\n", " "))
+    pieces = _CODE_SPAN.split(truncate_text(text, _MAX_SENTENCE_LENGTH).replace("\n", " "))
     # a code span that touches the previous one would merge with it, and expose its content
     return "".join(
         format_code_span(piece) if index % 2 else _escape_comment_text(piece) or " "
@@ -101,16 +101,23 @@ def escape_table_cell(text: str) -> str:
     return re.sub(r"(?<!\\)\|", r"\\|", escape_markdown_sentence(text))
 
 
-def truncate_with_ellipsis(text: str, length: int) -> str:
-    """Truncate a string to at most `length` characters, ending in an ellipsis if it was cut."""
-    return text if len(text) <= length else f"{text[: length - 1]}…"
-
-
 def _escape_comment_text(text: str) -> str:
     """Escape Markdown, HTML entities and @mentions in a string."""
     escaped = escape_markdown(text.replace("\\", "\\\\").replace("&", "&amp;"))
     # a zero-width space keeps GitHub and GitLab from notifying a user
     return re.sub(r"(?<![A-Za-z0-9])@(?=\w)", "@&#8203;", escaped)
+
+
+def _format_steps(steps: Sequence[Step]) -> Iterator[str]:
+    """Yield the lines of a numbered list of steps. Advice about manifests can have more steps than fit."""
+    length = 0
+    for number, step in enumerate(steps, 1):
+        lines = [*_format_step(number, step)]
+        length += len("\n".join(lines))
+        if length > _MAX_STEPS_LENGTH:
+            yield f"{number}. The remaining steps ({len(steps) - number + 1}) are omitted. {_FULL_OUTPUT_HINT}"
+            return
+        yield from lines
 
 
 def _format_step(number: int, step: Step) -> Iterator[str]:

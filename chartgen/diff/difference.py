@@ -1,22 +1,23 @@
-"""The differences between two states of a Helm release and their impact, with a summary and a JSON form.
+"""The differences between two states of a Helm release and their impact, with the text that reports share.
 
-`text` formats them for a terminal, and `comment` for pull requests.
+The reports are `text` (terminals), `comment` (pull requests), `html_report` and `json_report`.
 """
 
 import difflib
 import json
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import asdict, dataclass
+from dataclasses import dataclass
 from itertools import chain
 from typing import Any
 
 from chartgen.diff.state import FlagChange
 from chartgen.findings import format_path
-from chartgen.impact.consequences import Consequence, find_worst_consequence, sort_by_severity
-from chartgen.impact.effects import HARMFUL_CONSEQUENCES, Bump, Impact
-from chartgen.impact.object_diff import Cause, FieldChange
+from chartgen.impact.consequences import HARMFUL_CONSEQUENCES, Consequence, find_worst_consequence, sort_by_severity
+from chartgen.impact.effects import Impact
+from chartgen.impact.object_diff import Cause
 from chartgen.impact.steps import Advice, Step
+from chartgen.impact.version_bump import Bump
 from chartgen.render.yaml_writer import format_block_yaml
 from chartgen.target.text import describe_placeholders
 from chartgen.transforms.images import abbreviate_digest
@@ -216,61 +217,3 @@ def format_causes(causes: Iterable[Cause]) -> str:
     # patches and flags have no path
     labels = (f"{format_path(cause.path)} ({cause.set_by})" if cause.path else cause.set_by for cause in causes)
     return ", ".join(labels)
-
-
-def serialize_diff(difference: UpgradeDiff) -> dict[str, Any]:
-    """Serialize the differences (schema/answers/diff.schema.json), including formatting-only ones."""
-    return {
-        "old": difference.old,
-        "new": difference.new,
-        "consequence": difference.consequence,
-        "bump": difference.bump,
-        **({"needsOperator": difference.operator_reason} if difference.operator_reason else {}),
-        "changes": [_serialize_impact(impact) for impact in difference.impacts],
-        "consul": [_serialize_advice(advice) for advice in sort_by_severity(difference.advice)],
-        "flags": [{"flag": flag.name, "old": flag.old, "new": flag.new} for flag in difference.flags],
-    }
-
-
-def _serialize_advice(advice: Advice) -> dict[str, Any]:
-    """Convert advice to an item of `consul` in the JSON output."""
-    return {
-        **{key: getattr(advice, key) for key in ("consequence", "about", "reason")},
-        "steps": [str(step) for step in advice.steps],
-        "actions": [asdict(step) for step in advice.steps],
-        "source": advice.source,
-    }
-
-
-def _serialize_impact(impact: Impact) -> dict[str, Any]:
-    """Convert a changed object, with its effects and fields, to an item of `changes` in the JSON output."""
-    change = impact.change
-    return {
-        **{key: getattr(change, key) for key in ("what", "kind", "namespace", "name", "weight")},
-        "consequence": impact.consequence,
-        "effects": [
-            {
-                "consequence": effect.consequence,
-                "path": FieldChange(effect.path, None, None).display_path,
-                "reason": effect.reason,
-                "way": effect.workaround_with_commands,
-                "source": effect.source,
-            }
-            for effect in impact.effects
-        ],
-        "causes": _serialize_causes(change.causes),
-        "fields": [
-            {
-                "path": field.display_path,
-                "old": field.old,
-                "new": field.new,
-                "weight": field.weight,
-                "causes": _serialize_causes(field.causes),
-            }
-            for field in change.fields
-        ],
-    }
-
-
-def _serialize_causes(causes: Iterable[Cause]) -> list[dict[str, str]]:
-    return [{"path": format_path(cause.path), "setBy": cause.set_by} for cause in causes]

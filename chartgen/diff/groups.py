@@ -9,7 +9,7 @@ from typing import Any, Literal, NamedTuple
 from chartgen.diff import comment, gate
 from chartgen.diff.difference import CONSEQUENCE_LABELS, NEEDS_OPERATOR, UpgradeDiff
 from chartgen.diff.state import ReleaseState
-from chartgen.findings import Finding, KeyPath, format_path, has_errors
+from chartgen.findings import Finding, KeyPath, format_path, has_errors, truncate_text
 from chartgen.impact.consequences import CONSEQUENCES, Consequence
 from chartgen.secrets.conceal import redact_for_publishing
 from chartgen.secrets.redact import redact_change
@@ -113,9 +113,7 @@ def iter_table_rows(charts: Sequence[ChartChange]) -> Iterator[tuple[str, str, s
         more = f" and {len(group) - _MAX_NAMES} more" if len(group) > _MAX_NAMES else ""
         first = group[0]
         others = len(first.changed_values) - _MAX_VALUES
-        listed = ", ".join(
-            comment.truncate_with_ellipsis(value, _MAX_VALUE_LENGTH) for value in first.changed_values[:_MAX_VALUES]
-        )
+        listed = ", ".join(truncate_text(value, _MAX_VALUE_LENGTH) for value in first.changed_values[:_MAX_VALUES])
         yield names + more, first.outcome, listed + (f" and {others} more" if others > 0 else ""), first.version
 
 

@@ -31,6 +31,8 @@ from chartgen.values.user_text import replace_nonprintable
 # the cells of a row in a table
 Row = tuple[str, ...]
 _NOT_MOUNTED = "not mounted, but may be read through the Kubernetes API"
+# the fields in which, or below which, an object names a Secret or ConfigMap
+_REFERENCE_FIELD = re.compile("secret|configMap|resourceNames", re.IGNORECASE)
 _VALID = Verdict("safe", "The values are valid.")
 
 
@@ -135,7 +137,9 @@ def _iter_secret_procedures(
 ) -> Iterator[Procedure]:
     """Yield the procedure that creates the required Secrets, except those that the old state already uses."""
     objects = [data for data in (old.objects if old else ()) if data.get("kind") != "CustomResourceDefinition"]
-    used = {node for _, node in tree.walk_tree(objects) if isinstance(node, str)}
+    used = {
+        node for path, node in tree.walk_tree(objects) if isinstance(node, str) and _REFERENCE_FIELD.search(str(path))
+    }
     steps = []
     for secret in requirements.prerequisite_secrets:
         if secret.name not in used:

@@ -5,8 +5,8 @@ from typing import Literal, NamedTuple
 
 from chartgen.diff.difference import CONSEQUENCE_LABELS, UpgradeDiff, format_causes, group_version_steps, summarize_diff
 from chartgen.impact.accessors import is_hook
-from chartgen.impact.consequences import Effect, sort_by_severity
-from chartgen.impact.effects import HARMFUL_CONSEQUENCES, Impact
+from chartgen.impact.consequences import HARMFUL_CONSEQUENCES, Effect, sort_by_severity
+from chartgen.impact.effects import Impact
 from chartgen.impact.steps import Step
 from chartgen.network.builder import WORKLOAD_KINDS
 

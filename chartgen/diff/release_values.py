@@ -23,12 +23,10 @@ def advise_on_rejected_values(new: ReleaseState, *, is_harmful: bool) -> Advice:
     if is_harmful or not charts.is_chart_path(new.name):
         return create_advice("rejected-values", keys=keys)
     target = new.target
-    install_keys = new.flag_arguments.get("--late", "").split()
     kept = {
-        key: tree.get_value(source.data, key.split("."))
-        for source in charts.select_install_values(target, install_keys)
-        for key in install_keys
-        if tree.has_path(source.data, key.split("."))
+        key: tree.get_value(target.install_values, key.split("."))
+        for key in new.install_keys
+        if tree.has_path(target.install_values, key.split("."))
     }
     upgrade = f"helm upgrade {target.printed_release} {shlex.quote(new.name)} --namespace {target.printed_namespace}"
     if _has_secrets(kept):

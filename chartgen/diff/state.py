@@ -37,8 +37,6 @@ class ReleaseState:
     values: Mapping[str, Any] | None = None
     # the files and flags that set the values
     sources: tuple[Source, ...] = ()
-    # the chart file of each object, if the state was compiled from values
-    templates: tuple[str, ...] = ()
     findings: tuple[Finding, ...] = ()
     # the chart's name, if the state was loaded from a chart
     chart: str = ""
@@ -63,3 +61,8 @@ class ReleaseState:
     def flag_arguments(self) -> dict[str, str]:
         """A map from each build flag to its space-separated arguments."""
         return recompile.parse_flag_arguments(self.flags or ())
+
+    @property
+    def install_keys(self) -> list[str]:
+        """The keys of the install-time values; empty if the build flags are unknown."""
+        return self.flag_arguments.get("--late", "").split()

@@ -17,8 +17,8 @@ from chartgen.diff.difference import (
     group_version_steps,
     summarize_diff,
 )
-from chartgen.impact.consequences import Effect, sort_by_severity
-from chartgen.impact.effects import HARMFUL_CONSEQUENCES, Impact
+from chartgen.impact.consequences import HARMFUL_CONSEQUENCES, Effect, sort_by_severity
+from chartgen.impact.effects import Impact
 from chartgen.impact.object_diff import Cause, Change, FieldChange
 from chartgen.impact.steps import Advice, Step
 from chartgen.report.terminal import Paint, make_painter
@@ -53,8 +53,10 @@ def format_diff(
     paint = make_painter(use_color)
     result, *notes = summarize_diff(difference, spelling=spelling)
     impacts = sort_by_severity(difference.select_visible_impacts(spelling=spelling))
-    detailed = [impact for impact in impacts if details or _is_object_selected(impact.change, objects)]
-    brief = [impact for impact in impacts if impact not in detailed]
+    brief: list[Impact] = []
+    detailed: list[Impact] = []
+    for impact in impacts:
+        (detailed if details or _is_object_selected(impact.change, objects) else brief).append(impact)
     if any(impact.change.what == "changed" for impact in brief):
         alternative = ", or --object NAME to show the fields of one object" if has_object_option else ""
         notes.insert(0, f"Use -v to show the changed fields{alternative}.")

@@ -15,9 +15,10 @@ from chartgen.diff.consul_change import check_chart_consul_version, find_consul_
 from chartgen.diff.difference import UpgradeDiff
 from chartgen.diff.release_values import advise_on_rejected_values, advise_on_removed_install_keys
 from chartgen.diff.state import ReleaseState
-from chartgen.impact.effects import advise_on_upgrade, choose_bump, predict_impacts, raise_bump_for_install_keys
+from chartgen.impact.effects import advise_on_upgrade, predict_impacts
 from chartgen.impact.object_diff import Change
 from chartgen.impact.steps import Advice, Step, parse_step
+from chartgen.impact.version_bump import choose_bump, raise_bump_for_install_keys
 from chartgen.render import context, environment
 from chartgen.rules.image_versions import is_enterprise_image
 from chartgen.schema import consul_versions
@@ -59,8 +60,7 @@ def assess_baseline_upgrade(baseline: Baseline, chart: Chart) -> UpgradeDiff:
 
 def _list_extra_install_keys(state: ReleaseState, other: ReleaseState) -> list[str]:
     """Return the install-time keys of `state` that `other` lacks; none if the build flags of `other` are unknown."""
-    keys, other_keys = (side.flag_arguments.get("--late", "").split() for side in (state, other))
-    return [] if other.flags is None else [key for key in keys if key not in other_keys]
+    return [] if other.flags is None else [key for key in state.install_keys if key not in other.install_keys]
 
 
 def _advise_on_consul_versions(old: ReleaseState, new: ReleaseState) -> Iterator[Advice]:

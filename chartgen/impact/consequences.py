@@ -12,6 +12,8 @@ from chartgen.impact.object_diff import Change
 Consequence = Literal["refused", "loses-data", "restarts", "reloads", "nothing"]
 # most severe first
 CONSEQUENCES: tuple[Consequence, ...] = ("refused", "loses-data", "restarts", "reloads", "nothing")
+# consequences that no upgrade should have
+HARMFUL_CONSEQUENCES = ("refused", "loses-data")
 
 
 @dataclass(frozen=True, slots=True)

@@ -4,20 +4,18 @@ The messages are in `schema/_effects.yaml`. Immutable fields are handled in `imm
 """
 
 import re
-from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from difflib import get_close_matches
-from typing import Any, Literal
+from typing import Any
 
 from chartgen.impact import consul, immutable, unverified
 from chartgen.impact.accessors import get_annotations, get_component, is_hook, list_maps
 from chartgen.impact.consequences import (
-    CONSEQUENCES,
+    HARMFUL_CONSEQUENCES,
     Consequence,
     Effect,
     create_effect,
-    find_worst_consequence,
     sort_by_severity,
 )
 from chartgen.impact.object_diff import Change
@@ -32,13 +30,11 @@ from chartgen.impact.workloads import (
 )
 from chartgen.kubernetes.accessors import get_map
 
-Bump = Literal["major", "minor", "patch"]
-# consequences that no upgrade should have
-HARMFUL_CONSEQUENCES = ("refused", "loses-data")
 # kinds whose objects contain data, which is deleted with them
 _KINDS_WITH_DATA = ("CustomResourceDefinition", "PersistentVolumeClaim", "Namespace")
 # by default, Helm deletes a hook before it creates the next one
 _DEFAULT_DELETE_POLICY = "before-hook-creation"
+_CREATED = "will be created"
 
 
 @dataclass(frozen=True, slots=True)
@@ -61,6 +57,8 @@ class Impact:
 
 def predict_impacts(changes: Sequence[Change]) -> tuple[Impact, ...]:
     """Pair each change with its effects."""
+    if _is_first_installation(changes):
+        return tuple(Impact(change, (Effect("nothing", _CREATED),)) for change in changes)
     index = WorkloadIndex(changes)
     sorted_effects = ((change, sort_by_severity(_predict_effects(change, changes, index))) for change in changes)
     return tuple(Impact(change, tuple(effects) or (Effect("nothing", ""),)) for change, effects in sorted_effects)
@@ -71,7 +69,7 @@ def advise_on_upgrade(changes: Sequence[Change]) -> tuple[Advice, ...]:
 
     Changes that are not known to be safe are reported too, unless other advice already requires an operator.
     """
-    if not changes or _is_first_installation(changes):
+    if _is_first_installation(changes):
         return consul.advise_on_consul_changes(changes)
     applied = [change for change in changes if _is_applied_by_helm(change)]
     advice = (*consul.advise_on_consul_changes(changes), *unverified.advise_on_storage_and_load_balancers(applied))
@@ -99,67 +97,12 @@ def _is_applied_by_helm(change: Change) -> bool:
     return not is_hook(change.new) or re.search("upgrade|rollback", str(annotations["helm.sh/hook"])) is not None
 
 
-def predict_consequence(changes: Sequence[Change]) -> Consequence:
-    """Return the most severe consequence for Kubernetes and Consul, or "nothing" if there are no changes."""
-    return find_worst_consequence((*advise_on_upgrade(changes), *predict_impacts(changes)))
-
-
-def choose_bump(changes: Sequence[Change]) -> Bump | None:
-    """Return the chart version bump that the changes require.
-
-    - major: the upgrade is rejected or harmful, needs an operator, or is not known to be safe
-    - minor: harmless objects are added, or hooks are removed
-    - patch: the API server stores something different
-    - None: the API server stores the same
-    """
-    if _explain_major_bump(changes):
-        return "major"
-    if any(change.what != "changed" for change in changes):
-        return "minor"
-    return "patch" if any(change.weight != "stored" for change in changes) else None
-
-
-def raise_bump_for_install_keys(bump: Bump | None, added: Sequence[str], removed: Sequence[str]) -> Bump | None:
-    """Raise a version bump to major if install-time keys were removed, or to minor if some were added."""
-    if removed or bump == "major":
-        return "major"
-    return "minor" if added else bump
-
-
-def explain_bump(changes: Sequence[Change]) -> str:
-    """Return a short reason for a major or minor version bump, or "" for any other result of `choose_bump`."""
-    counts = Counter(change.what for change in changes)
-    objects = " and ".join(f"{what} ({counts[what]})" for what in ("added", "removed") if counts[what])
-    return _explain_major_bump(changes) or (objects and f"objects {objects}")
-
-
-def _explain_major_bump(changes: Sequence[Change]) -> str:
-    """Return the most severe reason why the changes need a major version bump, or "" if they do not."""
-    reasons = [
-        (effect.consequence, f"{impact.change.title}: {effect.reason}")
-        for impact in predict_impacts(changes)
-        for effect in impact.effects
-        if effect.consequence in HARMFUL_CONSEQUENCES or effect.needs_operator
-    ]
-    advice = [item for item in advise_on_upgrade(changes) if item.consequence != "nothing"]
-    reasons += [
-        (item.consequence, f"{item.about}: {item.label or item.reason}")
-        for item in advice
-        if item.about != unverified.SUBJECT
-    ]
-    # a specific reason explains more than a list of unverified fields
-    by_severity = (text for severity in CONSEQUENCES for consequence, text in reasons if consequence == severity)
-    return next(by_severity, next((item.reason for item in advice if item.about == unverified.SUBJECT), ""))
-
-
 def _predict_effects(change: Change, changes: Sequence[Change], index: WorkloadIndex) -> Iterator[Effect]:
     """Yield the effects of `change`, unsorted. `changes` holds all changes of the upgrade."""
     if change.what == "added":
-        may_interfere = (
-            _is_applied_by_helm(change) and list_unverified_changes(change) and not _is_first_installation(changes)
-        )
-        yield Effect("reloads" if may_interfere else "nothing", "will be created")
-        yield from _predict_rollback_data_loss(change, changes)
+        may_interfere = _is_applied_by_helm(change) and list_unverified_changes(change)
+        yield Effect("reloads" if may_interfere else "nothing", _CREATED)
+        yield from _predict_rollback_data_loss(change)
     elif change.what == "removed":
         yield _predict_removal_effect(change, changes)
     elif change.weight == "stored":
@@ -175,16 +118,16 @@ def _predict_effects(change: Change, changes: Sequence[Change], index: WorkloadI
         yield from immutable.find_rejected_rollbacks(change)
 
 
-def _predict_rollback_data_loss(added: Change, changes: Sequence[Change]) -> Iterator[Effect]:
-    """Yield an effect if a rollback would lose data by deleting an added object. A first install has no rollback."""
+def _predict_rollback_data_loss(added: Change) -> Iterator[Effect]:
+    """Yield an effect if a rollback would lose data by deleting an added object."""
     removal = _predict_removal_effect(replace(added, what="removed", old=added.new, new=None), ())
-    if removal.consequence == "loses-data" and not _is_first_installation(changes):
+    if removal.consequence == "loses-data":
         yield create_effect("rollback-loses-data", added, reason=removal.reason)
 
 
 def _is_first_installation(changes: Sequence[Change]) -> bool:
     """Return whether every object of the new release, apart from hooks, is newly added."""
-    if any(change.what != "added" for change in changes):
+    if not changes or any(change.what != "added" for change in changes):
         return False
     # a comparison with manifests omits the hooks
     added = sum(not is_hook(change.new) for change in changes)
@@ -208,9 +151,7 @@ def _predict_update_effects(change: Change) -> Iterator[Effect]:
         old, new = ({str(entry.get("name")) for entry in entries if entry.get("served")} for entries in versions)
         for version in sorted(old - new):
             yield create_effect("version-not-served", change, ("spec", "versions"), version=version)
-    if _is_cluster_endpoint(change) and not _collect_endpoint_fields(change.old) <= _collect_endpoint_fields(
-        change.new
-    ):
+    if _is_cluster_endpoint(change) and _collect_endpoint_fields(change.old) - _collect_endpoint_fields(change.new):
         yield create_effect("endpoint-changed", change, ("spec",))
     takes_effect = False
     for field in change.fields:
@@ -227,8 +168,7 @@ def _predict_update_effects(change: Change) -> Iterator[Effect]:
 
 def _is_cluster_endpoint(change: Change) -> bool:
     """Return whether an object is a Service through which other agents or datacenters reach this cluster."""
-    component = get_component(change.old)
-    return change.kind == "Service" and component in ("server", "mesh-gateway")
+    return change.kind == "Service" and get_component(change.old) in ("server", "mesh-gateway")
 
 
 def _collect_endpoint_fields(service: Mapping[str, Any] | None) -> set[tuple[str, str]]:

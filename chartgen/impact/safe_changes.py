@@ -117,8 +117,8 @@ def _is_condition_met(condition: str, old: Any, new: Any, path: _Path) -> bool:
 
 def _is_json_object(text: Any) -> bool:
     try:
-        return isinstance(json.loads(text), dict)
-    except (TypeError, ValueError):
+        return isinstance(text, str) and isinstance(json.loads(text), dict)
+    except ValueError:
         return False
 
 

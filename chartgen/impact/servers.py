@@ -210,6 +210,6 @@ def find_vault_secret(workload: Mapping[str, Any], file: str) -> str:
 
 def _parse_json_object(text: Any) -> Mapping[str, Any]:
     try:
-        return as_map(json.loads(text))
-    except (TypeError, ValueError):
+        return as_map(json.loads(text)) if isinstance(text, str) else {}
+    except ValueError:
         return {}

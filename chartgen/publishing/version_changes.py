@@ -10,8 +10,8 @@ from chartgen.diff import charts, recompile
 from chartgen.diff.consul_change import ConsulChange, find_consul_change
 from chartgen.diff.state import ReleaseState
 from chartgen.findings import Finding, Rejected, Span, format_path
-from chartgen.impact.effects import Bump, choose_bump, explain_bump, raise_bump_for_install_keys
 from chartgen.impact.object_diff import Change, diff_objects
+from chartgen.impact.version_bump import Bump, choose_bump, explain_bump, raise_bump_for_install_keys
 from chartgen.secrets.conceal import has_unpublishable_value
 from chartgen.secrets.redact import is_redacted
 from chartgen.target import Target

@@ -19,7 +19,7 @@ def format_findings(findings: Sequence[Finding], **results: Any) -> str:
         "tool": f"chartgen {__version__}",
         "errors": sum(finding.severity == "error" for finding in findings),
         "warnings": sum(finding.severity == "warning" for finding in findings),
-        "diagnostics": [serialize_finding(finding) for finding in sort_by_location(findings)],
+        "diagnostics": [_serialize_finding(finding) for finding in sort_by_location(findings)],
         **results,
     }
     return dump_json(report)
@@ -30,7 +30,7 @@ def dump_json(data: Any) -> str:
     return re.sub("[\ud800-\udfff]", "\ufffd", json.dumps(data, indent=2, ensure_ascii=False)) + "\n"
 
 
-def serialize_finding(finding: Finding) -> dict[str, Any]:
+def _serialize_finding(finding: Finding) -> dict[str, Any]:
     """Convert a finding to JSON data as specified by schema/report.schema.json."""
     return {
         "code": finding.code,
@@ -50,6 +50,6 @@ def serialize_finding(finding: Finding) -> dict[str, Any]:
         "expected": finding.expected,
         "hint": finding.hint,
         "fixable": any(leaf.fix for leaf in flatten_findings([finding])),
-        "parts": [serialize_finding(part) for part in finding.parts],
+        "parts": [_serialize_finding(part) for part in finding.parts],
         "charts": list(finding.charts),
     }

@@ -29,7 +29,7 @@ _CONTAINER_ONLY_FIELDS = (
 )
 
 
-def build_usage_predicates(values: Values, facts: Facts) -> Mapping[KeyPath, Callable[[], Any]]:
+def _build_usage_predicates(values: Values, facts: Facts) -> Mapping[KeyPath, Callable[[], Any]]:
     """Map sections of the values to predicates that return whether the chart uses them."""
     return {
         ("global", "acls"): lambda: facts.acl_init,
@@ -59,12 +59,9 @@ def build_usage_predicates(values: Values, facts: Facts) -> Mapping[KeyPath, Cal
     }  # fmt: skip
 
 
-_Resources: TypeAlias = tuple[tuple[KeyPath, Mapping[str, Any]], ...]
-
-
 def _iter_used_resources(values: Values, facts: Facts) -> Iterator[tuple[KeyPath, Mapping[str, Any]]]:
     """Yield (path, map) for each `resources` map of an enabled component."""
-    predicates, is_used = build_usage_predicates(values, facts), dict[KeyPath, bool]()
+    predicates, is_used = _build_usage_predicates(values, facts), dict[KeyPath, bool]()
     for path, resources in facts.resources:
         parent = path[:-1]
         if parent not in is_used:

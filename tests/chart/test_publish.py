@@ -228,3 +228,11 @@ def test_charts_in_hidden_directories_are_not_published(tmp_path):
     assert read_published_charts(tmp_path).entries == {}
     chart.write(tmp_path / "consul/0.1.0")
     assert [*read_published_charts(tmp_path).entries] == ["consul"]
+
+
+def test_committed_chart_without_a_semantic_version_is_not_published(tmp_path: Path) -> None:
+    subprocess.run(["git", "init", "--quiet", tmp_path], check=True)
+    (tmp_path / ".gitignore").write_text("index.yaml\n*.tgz\n")
+    chart_yaml = chartgen.compile(VALUES).publish(tmp_path, folder="name").folder / "Chart.yaml"
+    chart_yaml.write_text(re.sub("(?m)^version: .*", "version: dev", chart_yaml.read_text()))
+    assert [entry["version"] for entry in read_published_charts(tmp_path).entries["consul"]] == ["0.1.0"]

@@ -17,6 +17,7 @@ from chartgen.diff.text import format_diff
 from chartgen.findings import Rejected, format_path
 from chartgen.impact import effects
 from chartgen.impact.object_diff import Change, diff_objects
+from chartgen.impact.version_bump import choose_bump
 from chartgen.transforms import Transforms, patch_files
 from chartgen.transforms.images import ImageRewrite, read_digests
 from chartgen.values.inputs import ValuesArguments
@@ -91,7 +92,7 @@ def test_kubectl_output_equals_the_applied_objects(tmp_path: Path) -> None:
     (tmp_path / "asked.json").write_text(json.dumps(asked))
     (tmp_path / "live.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": [live]}))
     found = compare_sides(tmp_path / "asked.json", tmp_path / "live.json")
-    assert effects.choose_bump(found) is None
+    assert choose_bump(found) is None
 
 
 def test_hooks_missing_from_manifests_are_not_changes(tmp_path: Path) -> None:
@@ -332,3 +333,9 @@ def test_upgrade_report_matches_the_case(folder: Path, monkeypatch: pytest.Monke
     if os.environ.get("CHARTGEN_UPDATE_CASES"):
         expected.write_text(said, encoding="utf-8")
     assert said == expected.read_text(encoding="utf-8")
+
+
+def test_assignment_after_manifests_is_rejected(tmp_path: Path) -> None:
+    manifests = tmp_path / "running.yaml"
+    manifests.write_text("apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\n")
+    assert list_error_codes(manifests, f"{manifests},server.replicas=5") == ["cannot-compare"]

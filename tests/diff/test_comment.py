@@ -43,3 +43,11 @@ def test_table_of_many_charts_fits_into_a_comment() -> None:
     text = groups.format_groups_comment(charts, (), "origin/main")
     assert len(text) < 65_000
     assert "more rows were omitted" in text and "| consul-50 |" in text
+
+
+def test_advice_with_many_steps_fits_into_a_comment() -> None:
+    steps = tuple(Step(f"apps/{number}.yaml:1: {'no Service selects its pods. ' * 5}") for number in range(1000))
+    advice = Advice("loses-data", "manifests", "1000 objects become invalid", steps, "the manual")
+    text = comment.format_diff_comment(UpgradeDiff("old", "new", (), (advice,), "major"))
+    assert len(text) < comment.MAX_COMMENT_LENGTH
+    assert "1. apps/0.yaml" in text and "The remaining steps" in text

@@ -17,18 +17,21 @@ import pytest
 
 import chartgen
 from chartgen.diff import comment, difference
+from chartgen.diff.json_report import serialize_diff
 from chartgen.diff.text import format_diff
 from chartgen.findings import format_path
 from chartgen.impact import effects, object_diff
 from chartgen.impact.consequences import CONSEQUENCES
+from chartgen.impact.version_bump import choose_bump
 from tests.support import compiled
+from tests.support.comparison import predict_consequence
 from tests.support.diff_cases import CASES, read_objects
 from tests.support.paths import ROOT
 
 
 def format_verdict(found: tuple[object_diff.Change, ...]) -> str:
     """Summarize a verdict for review."""
-    lines = [f"{effects.predict_consequence(found)}, bump: {effects.choose_bump(found)}"]
+    lines = [f"{predict_consequence(found)}, bump: {choose_bump(found)}"]
     for one in effects.predict_impacts(found):
         lines.append(f"\n{one.change.what} {one.change.title}")
         lines += [f"  {each.weight}: {format_path(each.path)}" for each in one.change.fields]
@@ -65,7 +68,7 @@ def test_rollback_changes_the_same_fields(folder: Path) -> None:
 def test_objects_do_not_differ_from_themselves(path: Path) -> None:
     found = [data for _, data in compiled.list_objects(path)]
     assert object_diff.diff_objects(found, list(reversed(found))) == ()
-    assert effects.choose_bump(()) is None and effects.predict_consequence(()) == "nothing"
+    assert choose_bump(()) is None and predict_consequence(()) == "nothing"
 
 
 @pytest.mark.slow
@@ -91,7 +94,7 @@ def test_equivalent_objects_have_no_changes() -> None:
     old = [data for _, data in chartgen.compile({"server": {"resources": {"limits": {"cpu": "1000m"}}}}).objects()]
     new = [data for _, data in chartgen.compile({"server": {"resources": {"limits": {"cpu": 1}}}}).objects()]
     assert old != new
-    assert effects.choose_bump(object_diff.diff_objects(old, new)) is None
+    assert choose_bump(object_diff.diff_objects(old, new)) is None
     assert all(object_diff.is_equivalent_object(*pair) for pair in zip(old, new, strict=True))
 
 
@@ -143,8 +146,8 @@ def test_malformed_objects_can_be_compared(number: int) -> None:
         old, new = mutate(one, draw), mutate(one, draw)
         found = object_diff.diff_objects([old], [new], "consul")
         shown = difference.UpgradeDiff(
-            "a", "b", effects.predict_impacts(found), effects.advise_on_upgrade(found), effects.choose_bump(found)
+            "a", "b", effects.predict_impacts(found), effects.advise_on_upgrade(found), choose_bump(found)
         )
         assert old != new or found == ()
         assert format_diff(shown, spelling=True, details=True) and comment.format_diff_comment(shown, spelling=True)
-        assert json.dumps(difference.serialize_diff(shown))
+        assert json.dumps(serialize_diff(shown))

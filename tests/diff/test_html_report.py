@@ -145,3 +145,10 @@ def test_ingress_certificate_is_listed_but_no_prerequisite(tmp_path: Path) -> No
     [row] = [row for row in list_texts(html, "tr") if row.startswith("ui-tls")]
     assert "certificate controller" in row and "Ingress consul-consul-ui" in row
     assert "Provide the Ingress certificate" in html and "Before you install" not in html
+
+
+def test_secret_is_a_prerequisite_until_the_release_uses_it(tmp_path: Path) -> None:
+    """The old objects also contain the Secret's name as a label and as the name of a container."""
+    values = "global: {gossipEncryption: {secretName: consul, secretKey: key}}"
+    assert "Before you upgrade" in render_page(tmp_path, values, "{}")
+    assert "Before you upgrade" not in render_page(tmp_path, values, values)

@@ -10,6 +10,7 @@ from chartgen import diff as comparison
 from chartgen.compiler.options import Options
 from chartgen.diff import comment, difference
 from chartgen.impact import consul, effects
+from chartgen.impact.version_bump import choose_bump
 from tests.support.comparison import NOTHING, TARGET, compare_sides
 from tests.support.paths import ROOT
 
@@ -107,9 +108,9 @@ def test_only_single_steps_are_safe(about: str, tmp_path: Path) -> None:
             (said,) = consul.advise_on_consul_changes(found)
             assert said.about == about
             if abs(first - last) == 1:
-                assert (said.consequence, effects.choose_bump(found)) == ("restarts", "major")
+                assert (said.consequence, choose_bump(found)) == ("restarts", "major")
             else:
-                assert (said.consequence, effects.choose_bump(found)) == ("loses-data", "major")
+                assert (said.consequence, choose_bump(found)) == ("loses-data", "major")
                 upgrades = [step for step in said.steps if step.edits]
                 has_runbook = about != "gossip encryption" and (first, last) == (0, len(levels) - 1)
                 assert len(upgrades) == (1 if has_runbook else abs(first - last))
@@ -120,7 +121,7 @@ def test_markdown_shows_the_steps_before_the_objects() -> None:
     found = compare_sides(example, f"{example},global.gossipEncryption.autoGenerate=true")
     shown = comment.format_diff_comment(
         difference.UpgradeDiff(
-            "a", "b", effects.predict_impacts(found), consul.advise_on_consul_changes(found), effects.choose_bump(found)
+            "a", "b", effects.predict_impacts(found), consul.advise_on_consul_changes(found), choose_bump(found)
         )
     )
     assert "The upgrade splits the cluster" in shown.splitlines()[2]
@@ -159,7 +160,7 @@ def test_consul_upgrade_path_is_checked(old: str, new: str, way: str) -> None:
     changes = compare_sides(*sides)
     told = {one.about: one.steps for one in consul.advise_on_consul_changes(changes)}
     # even a supported step changes the Consul version
-    assert effects.choose_bump(changes) == "major"
+    assert choose_bump(changes) == "major"
     assert told.keys() - {"Consul version"} == (
         {"Consul Enterprise license"} if (old[0], new[0], new[-4:]) == ("1", "2", "-ent") else set()
     )

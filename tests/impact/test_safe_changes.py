@@ -6,9 +6,11 @@ from typing import Any
 import pytest
 
 import chartgen
-from chartgen.impact.effects import advise_on_upgrade, choose_bump, predict_consequence
+from chartgen.impact.effects import advise_on_upgrade
 from chartgen.impact.object_diff import Change, diff_objects
+from chartgen.impact.version_bump import choose_bump
 from chartgen.values import tree
+from tests.support.comparison import predict_consequence
 
 RUNNING = {
     "global": {"name": "consul", "tls": {"enabled": True}, "acls": {"manageSystemACLs": True}},

@@ -15,7 +15,7 @@ from chartgen.cli.commands import cli
 from chartgen.diff import upgrade
 from chartgen.diff.difference import UpgradeDiff
 from chartgen.diff.state import ReleaseState
-from chartgen.impact.effects import HARMFUL_CONSEQUENCES
+from chartgen.impact.consequences import HARMFUL_CONSEQUENCES
 from chartgen.impact.object_diff import diff_objects
 from chartgen.impact.steps import Advice, Step, ValueEdit
 from chartgen.target import Target

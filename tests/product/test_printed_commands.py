@@ -12,10 +12,11 @@ import click
 import pytest
 
 from chartgen.cli.commands import COMMANDS, cli
-from chartgen.impact import effects, object_diff
+from chartgen.impact import object_diff
 from tests.journeys.no_cluster import Cluster, of_sets
 from tests.journeys.pages import COMMITTED, Reader, can_run, without_cluster
 from tests.support.command_cases import run_case
+from tests.support.comparison import predict_consequence
 from tests.support.diff_cases import read_objects
 from tests.support.paths import ROOT, TESTS
 
@@ -112,7 +113,7 @@ def test_workaround_makes_the_upgrade_possible(file: Path, tmp_path: Path) -> No
     for quoted, _ in PRINTED.findall(file.read_text("utf-8")):
         reader.run(quoted)
     left = [each for each in Cluster(cluster.file).objects if each["kind"] in {one["kind"] for one in old}]
-    assert effects.predict_consequence(object_diff.diff_objects(left, new, "consul")) != "refused"
+    assert predict_consequence(object_diff.diff_objects(left, new, "consul")) != "refused"
 
 
 DEPLOYMENT = """\

@@ -6,8 +6,8 @@ from dataclasses import replace
 from chartgen.diff.difference import UpgradeDiff
 from chartgen.findings import Finding
 from chartgen.findings.hints import suggest_command
-from chartgen.impact.consequences import Effect
-from chartgen.impact.effects import HARMFUL_CONSEQUENCES, Impact
+from chartgen.impact.consequences import HARMFUL_CONSEQUENCES, Effect
+from chartgen.impact.effects import Impact
 from chartgen.impact.servers import find_consul_container, find_workload, read_servers
 from chartgen.impact.steps import Advice, Step
 from chartgen.impact.upgrade_path import check_version_change
