@@ -4,6 +4,7 @@
 files match only if the pattern spells out the leading dot.
 """
 
+import fnmatch
 import glob
 import re
 from collections.abc import Mapping
@@ -15,7 +16,7 @@ VariableBindings = tuple[tuple[str, str], ...]
 VARIABLE = re.compile(r"(?<![{$])\{([A-Za-z][A-Za-z0-9_]*)\}(?!\})")
 _GLOB = r"[*?[]"
 # a variable, a character class or a single character
-_TOKEN = re.compile(rf"{VARIABLE.pattern}|\[(?P<characters>.[^]]*)\]|.", re.DOTALL)
+_TOKEN = re.compile(rf"{VARIABLE.pattern}|(?P<class>\[!?+.[^]]*\])|.", re.DOTALL)
 
 
 def list_variables(text: str) -> tuple[str, ...]:
@@ -82,9 +83,9 @@ def _translate_segment(segment: str, names: set[str], lazy_suffix: str) -> str:
             is_known = name in names
             names.add(name)
             return f"(?P={name})" if is_known else f"(?P<{name}>[^/]+{lazy_suffix})"
-        if characters := token["characters"]:
-            negated = "^" if characters[0] == "!" else ""
-            return f"(?!/)[{negated}{re.escape(characters.removeprefix('!')).replace(chr(92) + '-', '-')}]"
+        if token["class"]:
+            # without the end-of-string anchor, which has two characters
+            return f"(?!/){fnmatch.translate(token[0])[:-2]}"
         return {"*": "[^/]*", "?": "[^/]"}.get(token[0], re.escape(token[0]))
 
     return _TOKEN.sub(translate_token, segment)
