@@ -26,7 +26,7 @@ _MAX_WIDTH = 120
 )
 @click.argument("field", metavar="[FIELD]", default="")
 def explain(chart_input: ChartInput, output: Output, query: str, field: str) -> int:
-    """Explain a value, a section, a finding code, an annotation or an object.
+    """Explain a value, a section, a finding code, an annotation, a resource or an object.
 
     For a value, print its type, default and description, its effective value and source (with -f or --set), and the
     objects that it affects. For a section or list, print its keys. For an object, or one FIELD of it, print the values
@@ -39,6 +39,7 @@ def explain(chart_input: ChartInput, output: Output, query: str, field: str) -> 
       chartgen explain -f values.yaml global.tls
       chartgen explain server-replicas-even
       chartgen explain consul.hashicorp.com/connect-inject
+      chartgen explain ServiceDefaults.spec.protocol
       chartgen explain -f values.yaml StatefulSet/consul-server spec.replicas
       chartgen explain --chart consul-production server.replicas
     """

@@ -13,7 +13,7 @@ from chartgen.cli.output import Output, format_table
 from chartgen.compiler import pipeline
 from chartgen.compiler.baseline import baseline_file
 from chartgen.compiler.options import Options
-from chartgen.explain import format_markdown
+from chartgen.explain.layout import format_markdown
 from chartgen.findings import Rejected, format_path, has_errors
 from chartgen.project.build import Build
 from chartgen.project.previous_chart import find_previous_charts

@@ -11,7 +11,7 @@ from chartgen.chart import install_time
 from chartgen.compiler.checks import CheckResult
 from chartgen.diff import probe_render
 from chartgen.explain import affected_objects
-from chartgen.findings import Finding, KeyPath, Rejected, format_path
+from chartgen.findings import Finding, KeyPath, Rejected, format_path, truncate_text
 from chartgen.manifests import origin
 from chartgen.render.document import Document, resolve_placeholders
 from chartgen.secrets.redact import redact_data
@@ -191,5 +191,4 @@ def _trace_value(path: KeyPath, checked: CheckResult) -> tuple[KeyPath, Any, str
 
 
 def _abbreviate_value(value: Any) -> str:
-    text = value if isinstance(value, str) else json.dumps(value, ensure_ascii=False)
-    return text if len(text) <= 60 else text[:57] + "..."
+    return truncate_text(value if isinstance(value, str) else json.dumps(value, ensure_ascii=False), 60)

@@ -1,6 +1,6 @@
 """Describe the key under the cursor as `chartgen explain` does."""
 
-from chartgen import explain
+from chartgen.explain.keys import format_key_details
 from chartgen.findings import KeyPath, Span
 from chartgen.lsp.analysis import DocumentAnalysis
 from chartgen.values.source import Source
@@ -30,7 +30,7 @@ def describe_key_at(analysis: DocumentAnalysis, line: int, column: int) -> tuple
         return None
     description = str(key_schema.schema.get("markdownDescription") or key_schema.schema.get("description", ""))
     table = format_code_block(
-        line.removeprefix("  ") for line in explain.format_key_details(key_schema, analysis.checked, _WIDTH, _MAX_ITEMS)
+        line.removeprefix("  ") for line in format_key_details(key_schema, analysis.checked, _WIDTH, _MAX_ITEMS)
     )
     paragraphs = [f"**{key_schema.name}**", description, _describe_charts(analysis), "\n".join(table)]
     return "\n\n".join(part for part in paragraphs if part), span

@@ -8,6 +8,7 @@ import pytest
 from chartgen import Rejected, explain, rules, schema
 from chartgen.compiler.checks import CheckResult
 from chartgen.explain import affected_objects
+from chartgen.explain.keys import describe_types
 from chartgen.explain.lookup import find_key_by_name
 from chartgen.findings import Finding
 from chartgen.schema import consul_versions
@@ -220,7 +221,7 @@ def test_every_value_is_described() -> None:
         found = find_key_by_name(".".join(leaf.path))
         assert found is not None
         assert (found.path, found.default) == (leaf.path, leaf.default)
-        assert explain.describe_types(found.schema) not in ("", "any")
+        assert describe_types(found.schema) not in ("", "any")
 
 
 @pytest.mark.parametrize("width", [40, 80])

@@ -64,10 +64,9 @@ def build_schemas() -> dict[str, dict[str, Any]]:
         for version, crd_schema in definition.schemas.items() if group == CONSUL_GROUP else ():
             name = f"{kind.lower()}_{version}.json"
             identity = {"apiVersion": {"const": f"{group}/{version}"}, "kind": {"const": kind}}
-            schema = _convert_schema(crd_schema)
+            schema = convert_crd_schema(crd_schema, group, kind)
             schema["properties"] |= {**identity, "metadata": {"type": "object"}}
             schema["required"] = [*identity, "metadata", *schema.get("required", ())]
-            _add_webhook_enums(schema, kind)
             schemas[name] = {"title": kind, **schema}
             selectors.append({"if": {"required": list(identity), "properties": identity}, "then": {"$ref": name}})
     schemas[INDEX_FILE] = {"title": "Consul resources", "allOf": selectors}
@@ -80,6 +79,14 @@ def build_schemas() -> dict[str, dict[str, Any]]:
         }
         for name, schema in schemas.items()
     }
+
+
+def convert_crd_schema(crd_schema: Schema, group: str, kind: str) -> dict[str, Any]:
+    """Return the JSON Schema of one API version of a kind, including the choices that only Consul enforces."""
+    schema = _convert_schema(crd_schema)
+    if group == CONSUL_GROUP:
+        _add_webhook_enums(schema, kind)
+    return schema
 
 
 def _convert_schema(schema: Schema) -> dict[str, Any]:
