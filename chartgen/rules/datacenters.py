@@ -73,6 +73,31 @@ def federation_secret_without_replication_token(values: Values, facts: Facts) ->
         )
 
 
+@rule("warning")
+def federation_secret_with_vault_token(values: Values, facts: Facts) -> Iterator[RuleFinding]:
+    """The Job that creates the federation secret cannot read the replication token from Vault.
+
+    It waits for the Secret `<name>-acl-replication-acl-token`, which the ACL job creates only for a token that it
+    generates itself. Unless you create that Secret, Helm times out. With Vault, secondary datacenters read the token
+    and the CA from Vault, so they need no federation secret.
+    """
+    is_created = values["global"]["federation"]["createFederationSecret"]
+    # without Vault, replication-token-made-and-given reports these values
+    if (
+        is_created
+        and facts.vault
+        and values["global"]["acls"]["createReplicationToken"]
+        and facts.has_replication_token
+    ):
+        yield RuleFinding(
+            "the federation secret's Job will wait forever, because it cannot read the replication token from Vault",
+            ("global.federation.createFederationSecret", "global.acls.replicationToken.secretName"),
+            set_to("global.federation.createFederationSecret", False).with_suffix(
+                "; secondary datacenters can read the token from Vault"
+            ),
+        )
+
+
 @rule("invalid")
 def federation_with_partitions(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Consul does not support WAN federation together with admin partitions."""
