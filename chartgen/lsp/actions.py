@@ -113,24 +113,19 @@ def _iter_fixed_texts(analysis: DocumentAnalysis, finding: Finding) -> Iterator[
         yield from DocumentFixer(analysis.deployments, analysis.text, analysis.options).iter_fixed_texts(finding)
         return
     for candidate in fix.list_fixes([finding]):
-        text = apply_fixes(analysis.parsed.text, [candidate])
-        risk = _find_edit_risk(analysis, text)
-        yield candidate, FixedText(text, risk, "" if risk else _find_rollback_risk(analysis, text))
+        yield candidate, _assess_edit(analysis, apply_fixes(analysis.parsed.text, [candidate]))
 
 
-def _find_rollback_risk(analysis: DocumentAnalysis, new_text: str) -> str:
-    """Return why the rollback of a safe edit of the document is unsafe, or ""."""
-    return fix.find_edit_rollback_risk(analysis.parsed.text, new_text, [analysis.release]) if analysis.release else ""
-
-
-def _find_edit_risk(analysis: DocumentAnalysis, new_text: str) -> str:
-    """Return why an edit of the document is unsafe for a running release, or "" if it is safe."""
-    if analysis.release is None:
-        return ""
-    try:
-        return fix.find_edit_risk(analysis.parsed.text, new_text, [analysis.release])
-    except Rejected:
-        return "the effect of the change cannot be determined because the file cannot be parsed"
+def _assess_edit(analysis: DocumentAnalysis, new_text: str) -> FixedText:
+    """Return a new text of the document with its risks, which are computed once per analysis."""
+    if analysis.release is not None and new_text not in analysis.edit_risks:
+        edit = (analysis.parsed.text, new_text, [analysis.release])
+        try:
+            risk = fix.find_edit_risk(*edit)
+        except Rejected:
+            risk = "the effect of the change cannot be determined because the file cannot be parsed"
+        analysis.edit_risks[new_text] = (risk, "" if risk else fix.find_edit_rollback_risk(*edit))
+    return FixedText(new_text, *analysis.edit_risks.get(new_text, ()))
 
 
 def _apply_safe_fixes(analysis: DocumentAnalysis, analyze: Analyzer) -> FixedText:
@@ -152,6 +147,5 @@ def _apply_safe_fixes(analysis: DocumentAnalysis, analyze: Analyzer) -> FixedTex
         return text
 
     fixes = fix.list_fixes(analysis.findings)
-    risks = safety.find_unsafe_fixes(fixes, lambda skipped: _find_edit_risk(analysis, apply_passes(skipped)))
-    safe_text = apply_passes([unsafe for unsafe, _ in risks])
-    return FixedText(safe_text, rollback_risk=_find_rollback_risk(analysis, safe_text))
+    risks = safety.find_unsafe_fixes(fixes, lambda skipped: _assess_edit(analysis, apply_passes(skipped)).risk)
+    return _assess_edit(analysis, apply_passes([unsafe for unsafe, _ in risks]))

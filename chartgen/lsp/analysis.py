@@ -45,6 +45,8 @@ class DocumentAnalysis:
     options: Options = field(default_factory=Options)
     # the findings about the workloads and Consul resources in the document
     manifest_findings: tuple[Finding, ...] = ()
+    # the upgrade risk and rollback risk of each fixed text so far; clients ask for code actions on every cursor move
+    edit_risks: dict[str, tuple[str, str]] = field(default_factory=dict)
 
     def find_key(self, path: KeyPath) -> KeySchema | None:
         """Return the schema of the key at a path (the whole document for an empty path), or None."""
