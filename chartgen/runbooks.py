@@ -18,6 +18,7 @@ from chartgen.render.scalar import Markup
 from chartgen.schema import bundled_paths, names
 from chartgen.secrets.search import find_secrets
 from chartgen.target import Target
+from chartgen.target.helm_get import format_revision_lookup
 from chartgen.target.text import describe_placeholders
 from chartgen.values import helm_scalar, tree
 
@@ -84,6 +85,7 @@ def render_runbook(name: str, checked: CheckResult, target: Target, rebuild: Reb
         "fullname": names.get_fullname(checked.view, target.printed_release),
         "release": target.printed_release,
         "namespace": target.printed_namespace,
+        "deployed_revision": format_revision_lookup(target.printed_release, target.printed_namespace),
         "build_options": rebuild.arguments,
         "name": name,
         "late": rebuild.late,

@@ -64,7 +64,7 @@ advice:
     reason: $keys can no longer be set at install time, so Helm will reject the upgrade of a release that overrides the baked-in value
     steps:
     - Bake the release's value of $keys into the chart, and remove it from the release's values.
-    - To check a release, pass its values (`helm get values`) with --install-values.
+    - To check a release, pass the values of its deployed revision (`helm get values`) with --install-values.
     source: "Helm: helm upgrade, “--reset-values”"
 
   servers-removed:

@@ -815,7 +815,7 @@ no-baseline:
     A baseline contains the objects that are currently deployed. Pass manifests, a chart, or the `*.adopted.yaml` file
     that a build saves next to the values.
   expected: the manifests of a Helm release, a chart, or a *.adopted.yaml file
-  hint: to print the manifests of a Helm release, run `helm get manifest RELEASE -n NAMESPACE`
+  hint: to print the manifests of a Helm release, run `helm get manifest RELEASE -n NAMESPACE`; after a failed upgrade, add --revision with the deployed revision
 baseline-without-release:
   weight: refused
   about: chart

@@ -15,12 +15,13 @@ from chartgen.adoption.plan import AdoptionPlan
 from chartgen.discovery.deployment import Deployment, Tool, Unknown
 from chartgen.findings import format_path, truncate_text
 from chartgen.report.deployments import describe_deployment
+from chartgen.target.helm_get import format_helm_get
 from chartgen.values import tree
 
 _FIRST_VERSION = "0.1.0"
 _ARCHIVE = f"charts/{CHART_NAME}-{_FIRST_VERSION}.tgz"
 _REGISTRY = "registry.example.com/charts"
-_HELM_EXPORT = "helm get manifest {release} --namespace {namespace}"
+_HELM_EXPORT = "{helm_get_manifest}"
 
 
 class _ToolSteps(NamedTuple):
@@ -189,10 +190,13 @@ def _build_template_fields(plan: AdoptionPlan, directory: Path) -> dict[str, str
     declaring_directory = Path(plan.deployment.span.source).parent
     unpacked = directory / "charts" / CHART_NAME / _FIRST_VERSION
     kind, _, name = plan.deployment.name.partition(" ")[0].partition("/")
+    release = shlex.quote(plan.deployment.release or "RELEASE")
+    namespace = shlex.quote(plan.deployment.namespace or "NAMESPACE")
     return {
         "application": shlex.quote(name if kind == "Application" and name else "APPLICATION"),
-        "release": shlex.quote(plan.deployment.release or "RELEASE"),
-        "namespace": shlex.quote(plan.deployment.namespace or "NAMESPACE"),
+        "release": release,
+        "namespace": namespace,
+        "helm_get_manifest": format_helm_get("manifest", release, namespace),
         "archive": Path(os.path.relpath(directory / _ARCHIVE, declaring_directory)).as_posix(),
         "unpacked": Path(os.path.relpath(unpacked, declaring_directory)).as_posix(),
         "declaring_directory": shlex.quote(os.path.relpath(declaring_directory, directory)),

@@ -189,6 +189,8 @@ def build(
       chartgen build --changed-since origin/main
       chartgen build --check
       helm get manifest consul -n consul | chartgen build -f values.yaml --baseline -
+
+    After a failed upgrade, pass the deployed revision to `helm get` with --revision.
     """
     # the remaining options are named after fields of Build
     requested = Build(files=inputs.files, output=output_dir, **fields, **compiling._asdict())

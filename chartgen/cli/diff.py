@@ -106,6 +106,8 @@ def diff(
       chartgen diff --chart consul-production
       chartgen diff --changed-since origin/main
       chartgen diff --changed-since origin/main -f base.yaml production.yaml
+
+    After a failed upgrade, pass the deployed revision to `helm get` with --revision.
     """
     with _write_comment_on_rejection(output):
         build_file = common.read_build_file(ignore=ignore)

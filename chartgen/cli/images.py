@@ -36,6 +36,8 @@ def images(chart_input: ChartInput, output: Output, kube_version: str | None, st
       chartgen images -f values.yaml --format cyclonedx --output-file consul.cdx.json
       helm get manifest consul -n consul | chartgen images -
       chartgen images --chart consul-production
+
+    After a failed upgrade, pass the deployed revision to `helm get` with --revision.
     """
     target = Target("RELEASE", "NAMESPACE")
     if chart_input.chart_name is not None and chart is not None:

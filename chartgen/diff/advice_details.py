@@ -13,6 +13,7 @@ from chartgen.findings import format_path
 from chartgen.impact.consequences import HARMFUL_CONSEQUENCES, sort_by_severity
 from chartgen.impact.steps import Advice, Step, ValueEdit
 from chartgen.schema import consul_versions
+from chartgen.target.helm_get import format_helm_get
 from chartgen.values import tree
 
 _RUNNING_VALUES = "running-values.yaml"
@@ -96,8 +97,8 @@ def _add_runbook_command(step: Step, edits: Sequence[ValueEdit], old: ReleaseSta
     release, namespace = old.target.printed_release, old.target.printed_namespace
     commands, text, options = [], step.text, old.input_options
     if options is None:
-        get_values = ["helm", "get", "values", release, "--namespace", namespace, "--all", "--output", "yaml"]
-        commands.append(f"{shlex.join(get_values)} > {_RUNNING_VALUES}")
+        get_values = format_helm_get("values", shlex.quote(release), shlex.quote(namespace), "--all", "--output yaml")
+        commands.append(f"{get_values} > {_RUNNING_VALUES}")
         options = ("-f", _RUNNING_VALUES)
         text = f"{text.removesuffix(':')}. {_BASELINE_REMINDER}:"
     build_options = _list_build_options(old, new)

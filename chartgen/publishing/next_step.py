@@ -5,6 +5,7 @@ from pathlib import Path
 from typing import Literal, NamedTuple, TypeAlias
 
 from chartgen.target import Target, resolve_target
+from chartgen.target.helm_get import format_helm_get
 
 Action: TypeAlias = Literal["install", "upgrade", "preflight"]
 # a first installation creates its release and namespace, so it may propose their names
@@ -56,5 +57,5 @@ class NextStep(NamedTuple):
 
 def format_install_values_flag(target: Target) -> str:
     """Return the `--install-values` option that passes the Helm release's values to `diff`."""
-    release = f"{target.printed_release} --namespace {target.printed_namespace}"
-    return f"--install-values <(helm get values {release} --output yaml)"
+    get_values = format_helm_get("values", target.printed_release, target.printed_namespace, "--output yaml")
+    return f"--install-values <({get_values})"

@@ -250,7 +250,7 @@ def _options() -> ArgumentParser:
     parser.add_argument("--patch", type=json.loads)
     for flag in ("--all-namespaces", "--ignore-not-found", "--install", "--is-upgrade", "--reset-values", "--stdin"):
         parser.add_argument(flag, action="store_true")
-    for name in ("--api-group", "--from-literal", "--type", "--version"):
+    for name in ("--api-group", "--from-literal", "--revision", "--type", "--version"):
         parser.add_argument(name)
     return parser
 

@@ -180,3 +180,33 @@ def test_uninstall_needs_a_backup_if_it_deletes_the_volumes(tmp_path: Path) -> N
     runbook = run_chartgen("runbook", "uninstall", "--set", policy, "--format", "markdown", cwd=tmp_path).stdout
     assert 'test -s "$BACKUP" && helm uninstall' in runbook
     assert "remains in the volumes" not in runbook
+
+
+HISTORY = """REVISION\tUPDATED                 \tSTATUS    \tCHART       \tAPP VERSION\tDESCRIPTION
+9       \tMon Oct  3 10:15:13 2016\tsuperseded\tconsul-0.1.0\t2.1.1      \tInstall complete
+10      \tMon Oct  3 10:16:13 2016\t{status}\tconsul-0.1.1\t2.1.1      \tUpgrade complete
+11      \tMon Oct  3 10:17:13 2016\tfailed    \tconsul-0.1.2\t2.1.1      \tUpgrade failed: not deployed
+"""
+
+
+@pytest.mark.parametrize(
+    ("status", "unsafe", "compared", "is_upgraded"),
+    [
+        ("deployed", "none", ["10", "0"], True),
+        ("deployed", "10", ["10"], False),
+        ("deployed", "0", ["10", "0"], False),
+        ("failed", "none", ["0", "0"], True),
+    ],
+)
+def test_chart_must_be_safe_for_the_deployed_and_the_failed_revision(
+    status: str, unsafe: str, compared: list[str], is_upgraded: bool, tmp_path: Path
+) -> None:
+    step = list_upgrade_steps(tmp_path, "resize-storage")[0]
+    (tmp_path / "history").write_text(HISTORY.format(status=status))
+    programs = f"""
+        helm() {{ log helm "$@"; if [ "$1" = history ]; then cat history; else echo "${{@: -1}}"; fi; }}
+        chartgen() {{ [ "$1" != diff ] || [ "$(cat)" != {unsafe} ]; }}
+    """
+    calls = run_step(tmp_path, programs + step)
+    assert [call.split()[-1] for call in calls if call.startswith("helm get manifest")] == compared
+    assert any(call.startswith("helm upgrade") for call in calls) == is_upgraded

@@ -45,9 +45,11 @@ def check_release_state(installation: Installation, cluster: Snapshot) -> Iterat
             hint=suggest_command(command, "wait for the running Helm command. If it was interrupted, run "),
         )
     elif existing.status == "failed":
+        compared = f"revision {existing.deployed_revision}" if existing.deployed_revision else "its manifest"
         yield Finding(
             "release-failed",
-            f"revision {existing.revision} of release {name} failed, so the cluster may differ from its manifest",
+            f"revision {existing.revision} of release {name} failed, so the cluster may differ from {compared}, "
+            "which the upgrade is compared with",
             hint=suggest_command(f"{cluster.helm} history {release}", "to see the cause, run "),
         )
 
