@@ -427,6 +427,13 @@ field-conflict:
   text: >-
     Someone changed a field of the release with another tool, such as `kubectl scale` or `kubectl edit`, and the chart
     has a different value. Helm 4 uses server-side apply, which rejects this unless you pass `--force-conflicts`.
+manual-change-reverted:
+  weight: unwise
+  about: cluster
+  text: >-
+    Someone changed a field of the release with another tool, such as `kubectl scale` or `kubectl edit`, and the chart
+    has a different value. The release uses client-side apply, as Helm 3 does, so the upgrade resets the field without
+    a message.
 openshift-mismatch:
   weight: harmful
   about: cluster
@@ -485,8 +492,21 @@ servers-unhealthy:
   text: >-
     Some Consul servers are not ready. This is an error if the upgrade restarts the remaining servers, which can lose
     quorum.
-upgrade-needs-steps:
+release-values-dropped:
   weight: unwise
+  about: cluster
+  text: >-
+    The release has values that were passed to Helm, and the new chart neither contains them nor accepts them at install
+    time. The usual cause is a forgotten `--late` or values file.
+upgrade-needs-review:
+  weight: unwise
+  about: cluster
+  text: >-
+    The upgrade needs no extra steps, but it has changes that may disrupt clients, or that are not known to be safe to
+    apply unattended and to roll back.
+  hint: review the changes, which --verbose shows in detail, and supervise the upgrade
+upgrade-needs-steps:
+  weight: harmful
   about: cluster
   text: >-
     The upgrade is safe only if an operator follows the steps in the upgrade preview, so `preflight` does not print the

@@ -1,6 +1,7 @@
 """Print the results of `preflight`: the checklist, the upgrade preview, the findings and the next commands."""
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from itertools import groupby
 from typing import Any
 
@@ -95,7 +96,8 @@ def _format_details(result: PreflightResult, output: Output) -> str:
     ]
     if result.difference is not None:
         preview = format_diff(
-            result.difference,
+            # the chart's version is a matter for `build`
+            replace(result.difference, bump=None),
             details=output.verbose,
             use_color=output.is_color_enabled(),
             width=output.get_width(),
@@ -125,7 +127,7 @@ def _format_conclusion(result: PreflightResult, commands: Sequence[str], *, has_
     steps = "above" if has_preview else "that --verbose shows"
     if not commands or helm is None:
         errors = [finding.code for finding in result.findings if finding.severity == "error"]
-        if result.needs_manual_steps and not errors:
+        if result.needs_manual_steps and {*errors} <= {MANUAL_STEPS_CODE}:
             return (
                 f"Do not upgrade yet. Follow the steps {steps}. To print the Helm command when they call for it, "
                 f"pass --ignore {MANUAL_STEPS_CODE}."

@@ -25,6 +25,8 @@ from chartgen.values.inputs import ValuesArguments
 from chartgen.values.source import Source
 from chartgen.version import require_supported_format
 
+# the name of the source that has a release's install-time values
+RELEASE_VALUES = "the release's values"
 _CHART, _VALUES, _SCHEMA = "Chart.yaml", "values.yaml", "values.schema.json"
 _NO_INPUTS = ValuesArguments()
 # templates of compiled charts that only validate the installation and produce no object
@@ -111,7 +113,7 @@ def select_install_values(target: Target, keys: Iterable[str]) -> tuple[Source, 
     for key_path in (tuple(key.split(".")) for key in keys):
         if tree.has_path(target.install_values, key_path):
             selected = tree.replace_value(selected, key_path, tree.get_value(target.install_values, key_path))
-    return (Source("the release's values", selected),) if selected else ()
+    return (Source(RELEASE_VALUES, selected),) if selected else ()
 
 
 def find_rejected_release_keys(

@@ -5,9 +5,8 @@ import shlex
 from collections.abc import Sequence
 from typing import Literal, NamedTuple
 
-from chartgen.findings import KeyPath
 from chartgen.preflight.candidate import Candidate
-from chartgen.preflight.checks.ownership import list_field_conflicts
+from chartgen.preflight.checks.manual_changes import list_field_conflicts
 from chartgen.preflight.cluster.helm_storage import HelmRelease
 from chartgen.preflight.cluster.kubectl import Kubectl
 from chartgen.preflight.cluster.snapshot import Query, Snapshot
@@ -33,12 +32,7 @@ class HelmCommand(NamedTuple):
 
 
 def plan_helm_command(
-    candidate: Candidate,
-    installation: Installation,
-    cluster: Snapshot,
-    rejected_keys: Sequence[KeyPath],
-    *,
-    has_history: bool,
+    candidate: Candidate, installation: Installation, cluster: Snapshot, *, has_history: bool
 ) -> HelmCommand:
     """Choose the action and its flags. `has_history` means that Helm remembers an uninstalled release."""
     flags: tuple[str, ...] = ("--namespace", installation.namespace)
@@ -50,7 +44,7 @@ def plan_helm_command(
     if existing.uses_server_side_apply and list_field_conflicts(installation.objects, installation, cluster):
         # the command is printed only if the user has ignored `field-conflict`
         flags += ("--force-conflicts",)
-    if candidate.options.late and not rejected_keys:
+    if candidate.options.late and not installation.rejected_keys:
         # Helm keeps the release's values by default, but only if it is given no others
         return HelmCommand(
             "upgrade", installation.release, flags + ("--reset-then-reuse-values",) * bool(candidate.overrides)

@@ -1,15 +1,16 @@
 """What Helm will apply to the cluster, and which value each field comes from."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Any, NamedTuple
 
 from chartgen import schema, values
 from chartgen.chart import Chart
 from chartgen.chart.requirements import Requirements, derive_requirements
+from chartgen.diff.charts import RELEASE_VALUES
 from chartgen.diff.difference import UpgradeDiff
-from chartgen.findings import Finding, KeyPath, Span
+from chartgen.findings import Finding, KeyPath, Span, format_path
 from chartgen.impact.object_diff import get_identity
 from chartgen.manifests import origin
 from chartgen.preflight.cluster.helm_storage import HelmRelease
@@ -55,6 +56,8 @@ class Installation:
     difference: UpgradeDiff | None = None
     # the pods that `helm test` creates
     test_pods: tuple[KubernetesObject, ...] = ()
+    # the keys of the release's values that the chart would reject, and that the printed Helm command therefore drops
+    rejected_keys: tuple[KeyPath, ...] = ()
 
     @property
     def existing(self) -> HelmRelease | None:
@@ -125,8 +128,27 @@ class Installation:
 
         The location is empty if the field comes from a default.
         """
-        document = next(document for document, other in zip(self.documents, self.objects, strict=True) if other is data)
-        return Location(*origin.find_field_origin(document, path, tree.get_value(data, path), self.merged))
+        field_value = tree.get_value(data, path)
+        return Location(*origin.find_field_origin(self._find_document(data), path, field_value, self.merged))
+
+    def guess_field_key(self, data: KubernetesObject, path: KeyPath) -> KeyPath:
+        """Return the key of the value or default that produced a field of one of `objects`, or ()."""
+        location = self.locate_field(data, path)
+        if location.path or self._find_document(data).field_spans:
+            return location.path
+        return origin.guess_value_path(self._find_document(data), path, tree.get_value(data, path), self.values)
+
+    def attribute_to_release(self, finding: Finding) -> Finding:
+        """If a finding is about a value that the release overrides, say so instead of pointing at the unused value."""
+        setters = [source.name for source in self.merged.sources if tree.has_path(source.data, finding.path)]
+        if not finding.path or setters[-1:] != [RELEASE_VALUES]:
+            return finding
+        origin_note = f"{format_path(finding.path)} was passed to Helm for this release, and overrides the chart"
+        message = f"{finding.message} ({origin_note}; to change it, pass another value to Helm)"
+        return replace(finding, message=message, spans=())
+
+    def _find_document(self, data: KubernetesObject) -> Document:
+        return next(document for document, other in zip(self.documents, self.objects, strict=True) if other is data)
 
 
 def plan_installation(

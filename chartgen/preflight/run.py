@@ -71,7 +71,7 @@ def run_preflight(
     is_selected = create_selector(candidate.options.selection, checked.merged.sources).record_and_select
     with chart.target.use_consul():
         installation = plan_installation(chart, checked.expanded, target.release, target.namespace, stored)
-        installation = replace(installation, difference=difference)
+        installation = replace(installation, difference=difference, rejected_keys=rejected_keys)
         cluster = cluster_reader.read_snapshot(queries.list_requests(checks.list_checks(), installation))
         other_releases = {
             owner: helm_storage.is_release_installed(cluster_reader.kubectl, owner)
@@ -91,9 +91,9 @@ def run_preflight(
     ]
     helm_command = None
     if not isinstance(stored, Unreadable):
-        helm_command = plan_helm_command(candidate, installation, cluster, rejected_keys, has_history=has_history)
+        helm_command = plan_helm_command(candidate, installation, cluster, has_history=has_history)
     return PreflightResult(
-        findings=redact_findings(findings, data=[chart.values]),
+        findings=redact_findings([*map(installation.attribute_to_release, findings)], data=[chart.values]),
         connection=cluster_reader.connection,
         kubernetes_version=cluster.version,
         target=target,

@@ -222,12 +222,29 @@ def test_upgrade_with_manual_steps_withholds_the_helm_command(project: Project) 
         "--ignore",
         "servers-unhealthy,rollout-unfinished",
     )
-    report = project.run_json(*arguments, "--fail-on", "warning")
+    report = project.run_json(*arguments)
     assert (report["codes"], report["exit"]) == (["upgrade-needs-steps"], 1)
     result = project.run("preflight", *arguments)
-    assert result.returncode == 0 and result.stdout.splitlines()[-1].startswith("Do not upgrade yet. Follow the steps")
+    assert result.returncode == 1 and result.stdout.splitlines()[-1].startswith("Do not upgrade yet. Follow the steps")
     assert "RELEASE" not in result.stdout
     assert project.run_json(*arguments, "--ignore", "upgrade-needs-steps")["preflights"][0]["commands"]
+
+
+@pytest.mark.slow
+def test_upgrade_that_only_needs_a_review_prints_the_helm_command(project: Project) -> None:
+    project.install()
+    ingress = ("--set", "ui.ingress.enabled=true,ui.ingress.hosts[0].host=ui.example.com")
+    result = project.run("preflight", "-f", "values.yaml", *ingress, "--ignore", "servers-unhealthy,rollout-unfinished")
+    assert result.returncode == 0 and result.stdout.splitlines()[-1].startswith("  helm upgrade"), result
+    assert "warning[upgrade-needs-review]" in result.stdout and "major version" not in result.stdout
+
+
+def test_finding_about_an_install_time_value_names_the_release(project: Project) -> None:
+    project.write("values.yaml", BROKEN)
+    project.install(release_values={"server": {"priorityClassName": "higher"}})
+    report = project.run_json("-f", "values.yaml", "--late", "server.priorityClassName")
+    (finding,) = (finding for finding in report["diagnostics"] if finding["code"] == "priority-class-missing")
+    assert "server.priorityClassName was passed to Helm" in finding["message"] and not finding["spans"]
 
 
 def test_unavailable_extension_api_does_not_stop_the_checks(project: Project) -> None:

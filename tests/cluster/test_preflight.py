@@ -277,7 +277,8 @@ def test_live_release_is_not_taken_over_then_manual_edits_and_pending_pods(opera
     operator.run_shell(f"{kubectl} scale statefulset consul-consul-server --replicas=2")
     operator.wait_for_servers(2)
     if helm.version.startswith("3"):
-        assert "field-conflict" not in operator.run_preflight()
+        findings = operator.run_preflight()
+        assert "field-conflict" not in findings and "spec.replicas" in findings["manual-change-reverted"]["message"]
     else:
         message = operator.run_preflight()["field-conflict"]["message"]
         assert "spec.replicas" in message and "containers[consul].resources.limits.memory" in message
@@ -285,7 +286,7 @@ def test_live_release_is_not_taken_over_then_manual_edits_and_pending_pods(opera
             operator.upgrade()
         operator.run_preflight("admin", "--ignore=field-conflict")
     operator.run_printed_commands()
-    assert "field-conflict" not in operator.run_preflight()
+    assert not {"field-conflict", "manual-change-reverted"} & operator.run_preflight().keys()
 
     # pods that are Pending although their template is unchanged
     operator.run_shell("kubectl taint nodes --all team=db:NoSchedule")

@@ -17,6 +17,8 @@ TOPICS = {
     "webhooks": "Cluster",
     "release": "Helm release",
     "ownership": "Helm release",
+    "manual_changes": "Helm release",
+    "release_values": "Helm release",
     # what must exist beforehand
     "secrets": "Secrets and certificates",
     "certificates": "Secrets and certificates",

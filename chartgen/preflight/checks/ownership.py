@@ -1,6 +1,6 @@
-"""Check that Helm may change the existing objects that have the chart's names, and their fields."""
+"""Check that Helm may change the existing objects that have the chart's names."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 
 from chartgen.findings import Finding
 from chartgen.findings.hints import set_to, suggest_command
@@ -10,7 +10,6 @@ from chartgen.preflight.checks.crds import CRD, EXISTING_CRDS_KEY, list_gateway_
 from chartgen.preflight.checks.webhooks import list_other_injectors
 from chartgen.preflight.cluster import owners
 from chartgen.preflight.cluster.live_objects import format_names
-from chartgen.preflight.cluster.managed_fields import ForeignField, find_conflicts
 from chartgen.preflight.cluster.snapshot import HelmOwner, KubernetesObject, Query, Snapshot, get_kind
 from chartgen.preflight.installation import Installation
 
@@ -92,43 +91,6 @@ def _suggest_adoption(
         "if nothing uses these objects, give them to the release, which will overwrite them and later delete them: "
     )
     return suggest_command(f"{label} && {annotate}", advice)
-
-
-def list_field_conflicts(
-    objects: Iterable[KubernetesObject], installation: Installation, cluster: Snapshot
-) -> list[tuple[KubernetesObject, list[ForeignField]]]:
-    """Pair each object that server-side apply will reject with its conflicts. Unreadable objects are skipped."""
-    conflicts = []
-    for data in objects:
-        query = installation.make_query(data)
-        live = cluster.find_object(query) if cluster.can_read(query) and not is_hook(data) else None
-        if live and owners.get_helm_owner(live) == installation.owner and (fields := find_conflicts(data, live)):
-            conflicts.append((data, fields))
-    return conflicts
-
-
-@check(
-    "No manual change conflicts with the chart",
-    applies=lambda installation: installation.existing is None or installation.existing.uses_server_side_apply,
-)
-def check_field_conflicts(installation: Installation, cluster: Snapshot) -> Iterator[Finding]:
-    """Report fields that Helm 4 will not overwrite. For an install, the version of Helm is unknown."""
-    is_upgrade = installation.existing is not None
-    hint = "to keep these changes, make the same changes in the values. To overwrite them, " + (
-        "pass --ignore field-conflict, which adds --force-conflicts to the printed Helm command"
-        if is_upgrade
-        else "pass --force-conflicts to Helm 4"
-    )
-    for data, fields in list_field_conflicts(installation.objects, installation, cluster):
-        message = (
-            f"Helm 4 will fail with a conflict, because {format_names(field.manager for field in fields)} changed "
-            f"{_format_title(data)}: {format_names(map(str, fields))}"
-        )
-        yield Finding("field-conflict", message, "harmful" if is_upgrade else "unwise", hint=hint)
-    for data in installation.objects:
-        # raises if an object is unreadable, so that the check does not pass
-        if not is_hook(data):
-            cluster.find_object(installation.make_query(data))
 
 
 def _format_title(data: KubernetesObject) -> str:

@@ -6,7 +6,7 @@ from chartgen.findings import Finding
 from chartgen.findings.hints import suggest_command
 from chartgen.impact.accessors import is_hook
 from chartgen.preflight.checklist import check
-from chartgen.preflight.checks.ownership import list_field_conflicts
+from chartgen.preflight.checks.manual_changes import list_field_conflicts
 from chartgen.preflight.cluster.live_objects import get_labels
 from chartgen.preflight.cluster.snapshot import Permission, Snapshot, get_kind
 from chartgen.preflight.installation import Installation

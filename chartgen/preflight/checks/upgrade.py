@@ -4,21 +4,22 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from chartgen.diff.difference import UpgradeDiff
-from chartgen.findings import Finding
+from chartgen.findings import Finding, format_path
 from chartgen.findings.hints import suggest_command
+from chartgen.impact import unverified
 from chartgen.impact.consequences import HARMFUL_CONSEQUENCES, Effect
 from chartgen.impact.effects import Impact
 from chartgen.impact.servers import find_consul_container, find_workload, read_servers
-from chartgen.impact.steps import Advice, Step
 from chartgen.impact.upgrade_path import check_version_change
 from chartgen.kubernetes.accessors import get_map
 from chartgen.kubernetes.selectors import matches_label_selector
 from chartgen.preflight.checklist import check
 from chartgen.preflight.checks.crds import CRD
+from chartgen.preflight.checks.release_values import list_dropped_keys
 from chartgen.preflight.cluster.live_objects import format_names, get_labels
 from chartgen.preflight.cluster.snapshot import KubernetesObject, Query, Snapshot
 from chartgen.preflight.installation import Installation, Location
-from chartgen.preflight.storage.server_data import has_server_data
+from chartgen.preflight.storage.volume_advice import refine_storage_advice
 
 MANUAL_STEPS_CODE = "upgrade-needs-steps"
 
@@ -83,23 +84,19 @@ def refine_difference(installation: Installation, difference: UpgradeDiff, clust
             return replace(impact, effects=(Effect("restarts", "the live object was deleted, so Helm creates it"),))
         return impact
 
-    advice = tuple(_refine_storage_advice(item, installation, cluster) for item in difference.advice)
+    advice = difference.advice
+    if (servers := _find_deployed_servers(installation)) is not None:
+        is_deleted = _is_absent(servers, installation, cluster)
+        advice = tuple(refine_storage_advice(item, installation, cluster, is_deleted=is_deleted) for item in advice)
     return replace(difference, impacts=tuple(map(refine, difference.impacts)), advice=advice)
 
 
-def _refine_storage_advice(advice: Advice, installation: Installation, cluster: Snapshot) -> Advice:
-    """Adapt the procedure for changing the servers' volumes if it has already begun, or if there is no data."""
-    servers = _find_deployed_servers(installation)
-    if advice.about != "storage" or advice.consequence != "refused" or servers is None:
-        return advice
-    if _is_absent(servers, installation, cluster):
-        deletions = (number for number, step in enumerate(advice.steps, 1) if "--cascade=orphan" in str(step))
-        reason = "the upgrade recreates the deleted StatefulSet, but does not change the size or class of existing PVCs"
-        return replace(advice, consequence="nothing", reason=reason, steps=advice.steps[max(deletions, default=0) :])
-    if not has_server_data(installation, cluster):
-        step = Step("Uninstall the release, delete its unbound PVCs, and install again.")
-        return replace(advice, reason="the servers' volumes are immutable, but hold no data yet", steps=(step,))
-    return advice
+def _suggest_steps(installation: Installation) -> str:
+    """Refer to the steps of the preview, unless they may only be the result of values that were dropped by mistake."""
+    follow = "follow the steps in the upgrade preview"
+    if keys := format_names(map(format_path, list_dropped_keys(installation))):
+        return f"the cause may be that the upgrade drops the release's {keys}. If you intend that, {follow}"
+    return follow
 
 
 @check(
@@ -116,7 +113,8 @@ def check_upgrade_impact(installation: Installation, cluster: Snapshot) -> Itera
     impacts = tuple(impact for impact in difference.impacts if _get_crd_deletion_query(impact) not in decided)
     if reason := replace(difference, impacts=impacts).harm_reason:
         harmful = (impact for impact in impacts if impact.consequence in HARMFUL_CONSEQUENCES)
-        yield next(map(_locate_cause, harmful), Location()).report("upgrade-unsafe", f"the upgrade is unsafe: {reason}")
+        location = next(map(_locate_cause, harmful), Location())
+        yield location.report("upgrade-unsafe", f"the upgrade is unsafe: {reason}", hint=_suggest_steps(installation))
 
 
 @check(
@@ -125,14 +123,26 @@ def check_upgrade_impact(installation: Installation, cluster: Snapshot) -> Itera
     applies=_is_upgrade,
 )
 def check_manual_steps(installation: Installation, cluster: Snapshot) -> Iterator[Finding]:
-    """Report an upgrade that is safe only if an operator follows its steps."""
+    """Report an upgrade that is safe only if an operator follows its steps, or that only needs a review."""
     if installation.difference is None:
         return
     difference = refine_difference(installation, installation.difference, cluster)
     # a harmful upgrade has its own finding, and the steps for a rollback can wait
-    advice = tuple(item for item in difference.advice if not item.is_rollback_only)
-    if not difference.harm_reason and (reason := replace(difference, advice=advice).operator_reason):
-        yield Finding(MANUAL_STEPS_CODE, f"the upgrade needs manual steps: {reason}")
+    if difference.harm_reason:
+        return
+    advice = [item for item in difference.advice if not item.is_rollback_only]
+    procedures = tuple(item for item in advice if item.about != unverified.SUBJECT)
+    with_workaround = tuple(
+        impact
+        for impact in difference.impacts
+        if any(effect.needs_operator and effect.workaround for effect in impact.effects)
+    )
+    if reason := replace(difference, advice=procedures, impacts=with_workaround).operator_reason:
+        yield Finding(MANUAL_STEPS_CODE, f"the upgrade needs manual steps: {reason}", hint=_suggest_steps(installation))
+        return
+    reasons = (item.reason for item in advice if item.about == unverified.SUBJECT)
+    if reason := replace(difference, advice=()).operator_reason or next(reasons, ""):
+        yield Finding("upgrade-needs-review", f"the upgrade needs a review: {reason}")
 
 
 @check("Deleted CRDs have no objects", reads=_list_crd_deletion_queries, applies=_index_crd_deletions)

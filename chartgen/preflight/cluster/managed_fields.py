@@ -1,14 +1,17 @@
-"""Predict the conflicts of server-side apply from the `managedFields` of live objects.
+"""Predict from the `managedFields` of live objects what an upgrade does to the fields that others have set.
 
-An apply conflicts if it changes the value of a field that another field manager has set.
+A server-side apply conflicts if it changes the value of such a field. A client-side apply overwrites the value.
 """
 
 import json
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
+from chartgen.findings import KeyPath
 from chartgen.kubernetes.accessors import as_map
+from chartgen.kubernetes.resources import parse_amount
 from chartgen.preflight.cluster.snapshot import KubernetesObject
+from chartgen.values import tree
 
 # the key under which a trimmed object stores the result of `list_foreign_fields`
 FOREIGN_FIELDS = "foreignFields"
@@ -23,7 +26,7 @@ class ForeignField(NamedTuple):
     manager: str
     # as in `managedFields`: `f:NAME` selects a key of a map, and `k:JSON` selects an item of a list
     path: tuple[str, ...]
-    # may be secret, so it is never printed
+    # may be secret
     value: Any
 
     def __str__(self) -> str:
@@ -32,6 +35,21 @@ class ForeignField(NamedTuple):
             for step in self.path
         )
         return "".join(parts).removeprefix(".")
+
+    @property
+    def names(self) -> tuple[str, ...]:
+        """The keys and the names of the list items on the path, such as `("env", "TOKEN", "value")`."""
+        return tuple(
+            step[2:] if step.startswith("f:") else str(json.loads(step[2:]).get("name", "")) for step in self.path
+        )
+
+    def find_path(self, data: KubernetesObject) -> KeyPath:
+        """Return the keys and list indexes of this field in an object that has it."""
+        return _find_path(data, self.path) or ()
+
+    def is_same_quantity(self, other: Any) -> bool:
+        """Return whether this is a resource quantity with the same amount as `other`, as 1Gi and 1024Mi."""
+        return "f:resources" in self.path and parse_amount(self.value) == parse_amount(other) != 0
 
 
 def list_foreign_fields(live: KubernetesObject) -> list[ForeignField]:
@@ -50,6 +68,24 @@ def find_conflicts(applied: KubernetesObject, live: KubernetesObject) -> list[Fo
     return [field for field in live.get(FOREIGN_FIELDS, ()) if _is_changed(field, _get_field(applied, field.path))]
 
 
+def find_reverted_fields(
+    deployed: KubernetesObject, applied: KubernetesObject, live: KubernetesObject, *, is_three_way: bool
+) -> list[ForeignField]:
+    """Return the manual changes of a trimmed live object that a client-side upgrade would overwrite.
+
+    A three-way patch resets every field that the chart sets. A two-way patch has only the fields that the chart changes.
+    """
+
+    def is_reverted(field: ForeignField) -> bool:
+        old, new = _get_field(deployed, field.path), _get_field(applied, field.path)
+        is_patched = new is not None and (is_three_way or old != new)
+        is_expected = any(_is_contained(value, field.value) or field.is_same_quantity(value) for value in (old, new))
+        return is_patched and field.value is not None and not is_expected
+
+    # Flux and Terraform run Helm under their own names, such as `helm-controller`
+    return [field for field in live.get(FOREIGN_FIELDS, ()) if "helm" not in field.manager and is_reverted(field)]
+
+
 def _list_leaf_paths(fields: Mapping[str, Any]) -> Iterator[tuple[str, ...]]:
     for step, children in fields.items():
         if step.startswith("f:") and not children:
@@ -60,13 +96,25 @@ def _list_leaf_paths(fields: Mapping[str, Any]) -> Iterator[tuple[str, ...]]:
 
 def _get_field(node: Any, path: tuple[str, ...]) -> Any:
     """Return the value at a path of `managedFields`, or None."""
+    keys = _find_path(node, path)
+    return None if keys is None else tree.get_value(node, keys)
+
+
+def _find_path(node: Any, path: tuple[str, ...]) -> KeyPath | None:
+    """Convert a path of `managedFields` to keys and list indexes. Return None if the field does not exist."""
+    found: list[str | int] = []
     for step in path:
+        key: str | int | None
         if step.startswith("f:"):
-            node = as_map(node).get(step[2:])
+            key = step[2:] if step[2:] in as_map(node) else None
         else:
             keys, items = json.loads(step[2:]), node if isinstance(node, list) else ()
-            node = next((item for item in items if _has_keys(as_map(item), keys)), None)
-    return node
+            key = next((index for index, item in enumerate(items) if _has_keys(as_map(item), keys)), None)
+        if key is None:
+            return None
+        found.append(key)
+        node = node[key]
+    return tuple(found)
 
 
 def _has_keys(item: Mapping[str, Any], keys: Mapping[str, Any]) -> bool:

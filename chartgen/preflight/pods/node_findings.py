@@ -130,11 +130,12 @@ class NodeReporter:
         return f"their {cause} one pod per {unit}, and the cluster has {_format_nodes(len(placement.nodes))}"
 
     def _suggest_more_nodes(self, group: Sequence[Rollout], obstacles: Iterable[Obstacle], missing: int) -> Hint:
-        """Suggest adding nodes, or making use of the nodes that the most common obstacle excludes."""
+        """Suggest adding nodes, or making use of the nodes that one obstacle excludes."""
         is_spread = group[0].spec.get("topologySpreadConstraints") and group[0].unscheduled_pods > 1
         add = f"add {_format_nodes(missing)} that the pods can use{' in the emptiest zones' if is_spread else ''}"
         counts = Counter(obstacle for obstacle in obstacles if obstacle.kind not in ("port", "resources"))
-        obstacle = next((reason for reason, count in counts.most_common(1) if count >= missing), None)
+        sufficient = (reason for reason, count in counts.most_common() if count >= missing)
+        obstacle = min(sufficient, key=_rank_remedy, default=None)
         if obstacle is None:
             return Hint(add)
         if obstacle.kind == "taint" and all(rollout.key for rollout in group):
@@ -172,6 +173,11 @@ class NodeReporter:
     def _locate_ports(self, rollout: Rollout) -> Location:
         keys = _HOST_PORT_KEYS.get(rollout.key)
         return self.installation.locate_value(*keys) if keys else rollout.locate(self.installation, ("containers",))
+
+
+def _rank_remedy(obstacle: Obstacle) -> tuple[bool, bool]:
+    """Sort a cordoned or broken node first, and affinity between pods last, because it is usually intended."""
+    return obstacle.kind != "state", obstacle.kind == "topology" and not obstacle.subject
 
 
 def _suggest_free_ports(obstacles: Iterable[Obstacle]) -> str:

@@ -33,6 +33,14 @@ def test_three_servers_on_one_node_are_reported_at_the_replicas():
     assert (finding.path, len(finding.spans)) == (("server", "replicas"), 1)
 
 
+def test_cordon_is_named_when_the_other_nodes_already_run_servers():
+    nodes = make_nodes(3)
+    nodes[2] = {**nodes[2], "spec": {"unschedulable": True}}
+    installation = make_installation(THREE, existing=make_release(THREE))
+    (finding,) = run_check(check_scheduling, installation, [*nodes, *make_servers(2)]).findings
+    assert "anti-affinity with a running pod" in finding.message and "uncordon" in finding.hint
+
+
 def test_hint_does_not_suggest_an_even_number_of_servers():
     (finding,) = run_check(check_scheduling, THREE, make_nodes(2)).findings
     assert finding.hint.endswith("server.replicas: 1")

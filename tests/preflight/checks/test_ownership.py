@@ -1,10 +1,8 @@
 """Checks of who owns existing objects and their fields."""
 
-import copy
-
 import pytest
 
-from chartgen.preflight.checks import ownership, release, webhooks
+from chartgen.preflight.checks import ownership, webhooks
 from chartgen.preflight.cluster.snapshot import Unreadable
 from tests.support.preflight import (
     make_helm_metadata,
@@ -76,34 +74,3 @@ def test_only_abandoned_objects_may_be_adopted_or_deleted(
         (finding,) = run_check(check, "{}", [live], is_owner_installed=is_installed).findings
         assert manager in finding.message
         assert ("kubectl" in finding.hint) == (not manager)
-
-
-def make_edited_servers(memory: str, manager: str = "kubectl-set") -> dict:
-    """Return the live StatefulSet after a field manager has set the memory limit."""
-    (live,) = copy.deepcopy(make_installation().list_objects("StatefulSet"))
-    live["spec"]["template"]["spec"]["containers"][0]["resources"]["limits"]["memory"] = memory
-    container = {'k:{"name":"consul"}': {"f:resources": {"f:limits": {"f:memory": {}}}}}
-    fields = {"f:spec": {"f:template": {"f:spec": {"f:containers": container}}}}
-    live["metadata"].update(make_helm_metadata(), managedFields=[{"manager": manager, "fieldsV1": fields}])
-    return live
-
-
-def test_field_conflicts_only_if_another_manager_set_a_different_value() -> None:
-    check, upgrade = (
-        ownership.check_field_conflicts,
-        make_installation(existing=make_release(uses_server_side_apply=True)),
-    )
-    (finding,) = run_check(check, upgrade, [make_edited_servers("400Mi")]).findings
-    assert finding.severity == "error" and finding.message.endswith("containers[consul].resources.limits.memory")
-    same = upgrade.get_value("server.resources.limits.memory")
-    for live in (make_edited_servers(same), make_edited_servers("400Mi", "helm")):
-        assert run_check(check, upgrade, [live]).status == "passed"
-    assert run_check(check, upgrade, forbidden=["StatefulSet"]).status == "not checked"
-    assert run_check(check, make_installation(existing=make_release())) is None
-    assert run_check(check, "{}", [make_edited_servers("400Mi")]).status == "warning"
-
-
-def test_rollback_hint_forces_conflicts() -> None:
-    busy = make_installation(existing=make_release(status="pending-upgrade", uses_server_side_apply=True))
-    (finding,) = run_check(release.check_release_state, busy, [make_edited_servers("400Mi")]).findings
-    assert finding.hint.command.endswith(" 1 --force-conflicts")

@@ -13,7 +13,7 @@ from chartgen.preflight.installation import Installation
 from chartgen.target import Target
 from chartgen.values import source
 from chartgen.values.inputs import LoadedValues
-from tests.support.preflight import make_installation, make_object, make_release, run_check
+from tests.support.preflight import make_installation, make_object, make_release, make_snapshot, run_check
 
 RUNNING = "connectInject: {enabled: false}\nserver: {replicas: 3}\n"
 RESTARTING = f"{RUNNING}global: {{logLevel: debug}}\n"
@@ -46,6 +46,40 @@ def test_immutable_change_is_accepted_after_the_statefulset_was_deleted(change: 
     assert run_check(check, installation, [make_servers()]).status == "failed"
     assert run_check(check, installation, forbidden=["StatefulSet"]).status == "failed"
     assert run_check(check, installation).status == "passed"
+
+
+@pytest.mark.parametrize(("sizes", "patched"), [(("20Gi", "20Gi", "20Gi"), ""), (("20Gi", "10Gi", "20Gi"), "server-1")])
+def test_only_the_remaining_resize_steps_are_shown(sizes: tuple[str, ...], patched: str) -> None:
+    installation = plan_upgrade(RUNNING, RUNNING.replace("3}", "3, storage: 20Gi}"))
+    prefix = "data-consul-consul-consul-"
+    claims = [
+        make_object(
+            "PersistentVolumeClaim",
+            f"{prefix}server-{number}",
+            "consul",
+            spec={"resources": {"requests": {"storage": size}}},
+        )
+        for number, size in enumerate(sizes)
+    ]
+    cluster = make_snapshot([upgrade.check_upgrade_impact], installation, claims)
+    (advice,) = upgrade.refine_difference(installation, installation.difference, cluster).advice
+    commands = [command.partition(" --namespace")[0] for step in advice.steps for command in step.commands]
+    assert commands == [f"kubectl patch pvc {prefix}{patched}"] * bool(patched)
+    assert ("only the upgrade remains" in advice.reason) == (not patched)
+
+
+@pytest.mark.parametrize(
+    ("change", "code", "severity"),
+    [
+        ("ui: {ingress: {enabled: true, hosts: [{host: ui.example.com}]}}", "upgrade-needs-review", "warning"),
+        ("global: {domain: example}", "upgrade-needs-steps", "error"),
+    ],
+)
+def test_only_real_steps_block_the_upgrade(change: str, code: str, severity: str) -> None:
+    (finding,) = run_check(
+        upgrade.check_manual_steps, plan_upgrade(RUNNING, RUNNING + change), [make_servers()]
+    ).findings
+    assert (finding.code, finding.severity) == (code, severity)
 
 
 def test_servers_without_data_get_no_migration_steps() -> None:
