@@ -11,6 +11,7 @@ from chartgen.rewrite import changed_defaults
 from chartgen.rules import image_versions
 from chartgen.schema import chart_versions, consul_versions
 from chartgen.schema.chart_pin import ChartPin, resolve_pin
+from chartgen.schema.pin_origin import PinOrigin
 from chartgen.target import inputs
 from chartgen.values import merging, source, tree
 from chartgen.values.access_tracking import paths_overlap
@@ -68,11 +69,12 @@ def _suggest_supported_chart(deployment: Deployment, pin: ChartPin, user: Mappin
     path = find_upgrade_path(pin.version, enterprise=image_versions.is_enterprise_image(str(image)))
     stops = path[: next(count for count, version in enumerate(path, 1) if resolve_pin(version).consul)]
     span = deployment.chart_version_span or deployment.span
+    command = format_migrate_command(pin._replace(origin=PinOrigin(span)))
     return (
         f"upgrade to Consul {oldest.name} with the official chart first: set the chart version at "
         f"{span.source}:{span.line} to {', then '.join(stops)}. At each step, update any pinned images, resolve the "
         "errors of `chartgen check .`, and deploy. Then repeat this command, without --chart-version. "
-        f"{_describe_new_installation()}. To list what each step changes, run `{format_migrate_command(pin, (span,))}`"
+        f"{_describe_new_installation()}. To list what each step changes, run `{command}`"
     )
 
 

@@ -10,6 +10,7 @@ from chartgen.discovery.version_pins import VersionPin, find_version_pins, is_pa
 from chartgen.findings import Finding
 from chartgen.schema import chart_versions, consul_versions
 from chartgen.schema.chart_pin import resolve_pin
+from chartgen.schema.pin_origin import PinOrigin
 from chartgen.values.source import Source
 
 
@@ -28,7 +29,9 @@ class DiscoveredFileChecker:
         """
 
         def apply_pin(pin: VersionPin | None) -> Options:
-            return options._replace(chart_version=pin.version, chart_version_span=pin.span) if pin else options
+            if pin is None:
+                return options
+            return options._replace(chart_version=pin.version, pin_origin=PinOrigin(pin.span, discovered_file=name))
 
         def check_against(pin: VersionPin | None) -> list[Finding]:
             return discovered_files.excuse_placeholders(name, run_check(apply_pin(pin)), sources)

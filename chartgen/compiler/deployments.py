@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from chartgen import values
 from chartgen.compiler import pipeline, unknown_values
+from chartgen.compiler.official.keys import is_about_key_of_other_version
 from chartgen.compiler.official.relevance import is_about_image_version
 from chartgen.compiler.options import Options
 from chartgen.discovery.deployment import Deployment, Layer, Unknown
@@ -13,6 +14,7 @@ from chartgen.discovery.layers import build_unknown_layer
 from chartgen.findings import Finding, Hint, Span, format_path
 from chartgen.findings.caveats import adapt_caveat_to_deployment, warn_of_activation
 from chartgen.schema.chart_pin import resolve_pin
+from chartgen.schema.pin_origin import PinOrigin
 from chartgen.secrets.findings import redact_findings
 from chartgen.secrets.search import Secret
 from chartgen.target import TargetCandidate, TargetOrigin
@@ -33,13 +35,14 @@ def check_deployment(deployment: Deployment, options: Options) -> DeploymentResu
     layers = _replace_conflicting_layers(deployment.layers)
     unknown = unknown_values.collect_unknown_values(layers)
     unknown_paths = frozenset(value.path for value in unknown)
-    checked = pipeline.run_pipeline(*load_deployment(deployment, options))
+    loaded, options = load_deployment(deployment, options)
+    checked = pipeline.run_pipeline(loaded, options)
     findings = [
         _add_fallback_location(_adapt_to_deployment(finding), deployment)
         for finding in unknown_values.select_certain_findings(checked, unknown_paths)
     ]
-    if options.chart_version is None and deployment.chart_version is None:
-        findings = [*_adjust_unpinned_findings(findings, is_unknown=deployment.chart_version_span is not None)]
+    if options.pin_origin.state != "pinned":
+        findings = [*_adjust_unpinned_findings(findings, is_unknown=options.pin_origin.state == "unknown")]
     return DeploymentResult(deployment, _redact_secrets(findings, layers), unknown)
 
 
@@ -84,9 +87,11 @@ def _add_deployment_target(options: Options, deployment: Deployment) -> Options:
         TargetOrigin.DEPLOYMENT, location, release=deployment.release, namespace=deployment.namespace
     )
     if options.chart_version is None:
+        origin = PinOrigin(deployment.chart_version_span or deployment.span)
+        if deployment.chart_version is None:
+            origin = origin._replace(state="unknown" if deployment.chart_version_span else "unpinned")
         # without a version, Helm installs the latest chart
-        version, span = deployment.chart_version or "*", deployment.chart_version_span or deployment.span
-        options = options._replace(chart_version=version, chart_version_span=span)
+        options = options._replace(chart_version=deployment.chart_version or "*", pin_origin=origin)
     return options.with_target_candidates(candidate)
 
 
@@ -96,22 +101,18 @@ def _adjust_unpinned_findings(findings: Iterable[Finding], *, is_unknown: bool) 
     If the version is unknown, version-dependent findings become warnings, and `chart-outdated` is dropped. Without a pin,
     the running release may be older than the latest chart, so the keys and images of older charts are warnings.
     """
-    latest = resolve_pin("*").version
+    latest = resolve_pin("*")
     for finding in findings:
-        problem, _, pin = finding.message.partition("; you pin ")
-        if finding.code == "chart-version-assumed":
-            reason = (
-                "the chart version cannot be resolved from the repository"
-                if is_unknown
-                else "no chart version is pinned"
-            )
-            yield replace(finding, message=f"{reason}; checked against chart {latest}")
-        elif is_unknown and _is_version_dependent(finding):
+        if is_unknown and _is_version_dependent(finding):
             if finding.code != "chart-outdated":
-                message = f"{problem} (not verified: the chart version is unknown)"
+                message = f"{finding.message} (not verified: the chart version is unknown)"
                 yield replace(finding, message=message, weight="unwise", fix=None, parts=())
-        elif pin or (finding.severity == "error" and is_about_image_version(finding)):
-            message = f"{problem} (no chart version is pinned, so the next upgrade will install {latest})"
+        elif is_about_key_of_other_version(finding, latest) or (
+            finding.severity == "error" and is_about_image_version(finding)
+        ):
+            message = (
+                f"{finding.message} (no chart version is pinned, so the next upgrade will install {latest.version})"
+            )
             yield replace(finding, message=message, weight="unwise")
         else:
             yield finding

@@ -4,8 +4,6 @@ Nothing states that such a file is complete or which chart version it is for, so
 a warning.
 """
 
-import re
-import shlex
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 
@@ -38,7 +36,6 @@ def check_with_pins(
     pin = None
     if stated := _select_distinct_versions(own_pins):
         pin, findings = _find_best_fit(check, stated)
-        findings = [_point_migrate_at_file(_attribute_to_pin(finding, pin), name, pin) for finding in findings]
     elif _count_mismatches(findings := check(None)) and (own_pins or other_pins):
         if better := find_better_fit(check, findings, other_pins):
             pin, findings = better[0], [*_mark_as_assumed(name, *better)]
@@ -112,24 +109,9 @@ def _count_mismatches(findings: Sequence[Finding]) -> int:
     )
 
 
-def _attribute_to_pin(finding: Finding, pin: VersionPin) -> Finding:
-    """Make a finding that mentions the pinned version say where it is pinned."""
-    return replace(finding, message=finding.message.replace("; you pin ", f"; {pin.span.source}:{pin.span.line} pins "))
-
-
-def _point_migrate_at_file(finding: Finding, name: str, pin: VersionPin) -> Finding:
-    """Make the suggested `migrate` command read the values file, because it cannot read the script with the pin."""
-    if finding.code != "chart-outdated":
-        return finding
-    command = f"chartgen migrate --from {resolve_pin(pin.version or '').version} --diff {shlex.quote(name)}"
-    return replace(finding, hint=re.sub(r"chartgen migrate [^`]*", lambda _: command, finding.hint))
-
-
 def _mark_as_assumed(name: str, pin: VersionPin, findings: Iterable[Finding]) -> Iterable[Finding]:
     """Yield the findings about the file itself, and a note that says which chart version was assumed."""
-    for finding in findings:
-        if finding.code not in ("chart-outdated", "chart-version-assumed"):
-            yield _attribute_to_pin(finding, pin)
+    yield from (finding for finding in findings if finding.code not in ("chart-outdated", "chart-version-assumed"))
     message = f"no deployment refers to {name}; checked against chart {pin.version} ({pin.span.source}:{pin.span.line})"
     hint = "to use another version, pass the file with --chart-version"
     yield Finding("chart-version-assumed", message, spans=(Span(name, 0, 0),), hint=hint)

@@ -4,9 +4,9 @@ from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
 from chartgen.compiler.selection import Selection
-from chartgen.findings import Span
 from chartgen.kubernetes.kube_version import parse_kube_version
 from chartgen.schema import consul_versions
+from chartgen.schema.pin_origin import PinOrigin
 from chartgen.target import Target, TargetCandidate, TargetOrigin, inputs, resolve_target
 from chartgen.transforms import Transforms
 from chartgen.values import merge_sources
@@ -44,8 +44,8 @@ class Options(NamedTuple):
     candidates: tuple[TargetCandidate, ...] = ()
     # the version of the official chart that the values are for: exact, such as `1.6.3`, or a range, such as `~1.6`
     chart_version: str | None = None
-    # where a deployment pins that version
-    chart_version_span: Span | None = None
+    # where that version comes from
+    pin_origin: PinOrigin = PinOrigin()
 
     def with_target_candidates(self, *candidates: TargetCandidate) -> "Options":
         """Return a copy with `candidates` added to the target candidates."""

@@ -6,6 +6,7 @@ from typing import Literal, NamedTuple
 from chartgen.findings import KeyPath
 from chartgen.schema import chart_versions, consul_versions, version_ranges
 from chartgen.schema.consul_versions import parse_version_number
+from chartgen.schema.pin_origin import PinOrigin
 
 _EXACT_VERSION = re.compile(r"=?\s*v?([0-9]{1,9}\.[0-9]{1,9}\.[0-9]{1,9})(-[0-9A-Za-z.-]+)?(?:\+[0-9A-Za-z.-]+)?")
 
@@ -24,6 +25,7 @@ class ChartPin(NamedTuple):
     version: str
     # the chart versions that the pin may stand for; a key is valid if any of them reads it
     candidates: tuple[str, ...]
+    origin: PinOrigin = PinOrigin()
 
     @property
     def name(self) -> str:

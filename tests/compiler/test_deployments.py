@@ -8,6 +8,7 @@ from chartgen.discovery import layers
 from chartgen.discovery.deployment import Deployment, Layer
 from chartgen.discovery.segments import Segment, TextFile
 from chartgen.findings import Span
+from chartgen.schema.chart_pin import resolve_pin
 from tests.support.templates import split_template
 
 DECLARATION = Span("main.tf", 1, 1)
@@ -110,3 +111,18 @@ def test_removed_key_is_an_error_only_if_the_chart_certainly_lacks_it(
     sources = (parse("controller:\n  enabled: true\n"),)
     result = check_deployment(Deployment("terraform", "consul", DECLARATION, sources, version, span), Options())
     assert bool(list_errors(result)) == is_error
+
+
+@pytest.mark.parametrize(
+    ("version", "span", "ending"),
+    [
+        ("1.6.3", DECLARATION, "; you pin 1.6.3"),
+        (None, None, f" (no chart version is pinned, so the next upgrade will install {resolve_pin('*').version})"),
+        (None, DECLARATION, " (not verified: the chart version is unknown)"),
+    ],
+)
+def test_message_says_what_is_known_about_the_pin(version: str | None, span: Span | None, ending: str) -> None:
+    sources = (parse("controller: {}\n"),)
+    result = check_deployment(Deployment("terraform", "consul", DECLARATION, sources, version, span), Options())
+    messages = [finding.message for finding in result.findings if finding.code == "removed-value"]
+    assert messages == [f"controller was removed after chart 0.49.8{ending}"]

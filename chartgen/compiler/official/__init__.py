@@ -23,17 +23,16 @@ def check_pinned_values(
     loaded: LoadedValues, options: Options, run_stages: Callable[[MergedValues, LoadedValues, Options], CheckResult]
 ) -> CheckResult:
     """Check values against the official chart version `options.chart_version`, without building a chart."""
-    pin = chart_pin.resolve_pin(options.chart_version or "")
+    pin = chart_pin.resolve_pin(options.chart_version or "")._replace(origin=options.pin_origin)
     user = values.merge_sources(loaded.sources)
     merged, key_findings = merge_pinned_values(loaded, pin)
     with consul_versions.use_consul_version(pin.nearest_supported.name, explicit=False):
         checked = run_stages(merged, loaded, options)
         findings = relevance.select_relevant_findings(checked.findings, user, pin, read_errors=loaded.findings)
     if all(finding.about != "other file" for finding in findings):
-        spans = (options.chart_version_span,) if options.chart_version_span else ()
-        findings = [*key_findings, *findings, *notes.explain_pinned_version(pin, spans)]
+        findings = [*key_findings, *findings, *notes.explain_pinned_version(pin)]
         if checked.is_readable:
-            findings += upgrades.report_outdated_chart(pin, checked, spans)
+            findings += upgrades.report_outdated_chart(pin, checked)
     # errors that became warnings can now be ignored, and secrets must be redacted in all values
     expanded = checked.expanded._replace(user=merging.merge_layers(user, checked.expanded.user))
     return checked._replace(findings=checked.filter_findings(findings), expanded=expanded, chart=None)

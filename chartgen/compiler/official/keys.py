@@ -185,17 +185,32 @@ def _report_unknown_key(path: KeyPath, pin: ChartPin) -> Finding:
 
 def _report_key_of_other_version(path: KeyPath, versions: Sequence[str], pin: ChartPin) -> Finding:
     """Report a key that the pinned chart lacks because it was added later or removed earlier."""
-    pinned = f"you pin {pin.text}" + (f", which resolves to {pin.version}" if pin.resolution == "range" else "")
     later = [version for version in versions if parse_version_number(version) > parse_version_number(pin.version)]
     if later:
-        message = f"{format_path(path)} needs chart {later[0]}; {pinned}"
+        message = f"{format_path(path)} needs chart {later[0]}{_mention_pin(pin)}"
         hint: str = remove(path).with_text(f"upgrade the chart to {later[0]}, or remove the key, which has no effect")
         return Finding("key-not-in-chart", message, path=path, hint=hint)
-    message = f"{format_path(path)} was removed after chart {versions[-1]}; {pinned}"
+    message = f"{format_path(path)} was removed after chart {versions[-1]}{_mention_pin(pin)}"
     replacement, removal = describe_replacement(get_table_path(path), pin), removed.find_removal(get_table_path(path))
     if removal and removal.to and pin.reads(removal.to):
         replacement = warn_of_activation(replacement)
     return Finding("removed-value", message, path=path, hint=replacement)
+
+
+def _mention_pin(pin: ChartPin) -> str:
+    """Return the clause that ends a message with the pinned version, or "" if it is unpinned or unknown."""
+    span, state, discovered_file = pin.origin
+    if state != "pinned":
+        return ""
+    subject = f"{span.source}:{span.line} pins" if span and discovered_file else "you pin"
+    return f"; {subject} {pin.text}" + (f", which resolves to {pin.version}" if pin.resolution == "range" else "")
+
+
+def is_about_key_of_other_version(finding: Finding, pin: ChartPin) -> bool:
+    """Return whether a finding is about a key that only other versions of the official chart have."""
+    key = get_table_path(finding.path)
+    is_elsewhere = not pin.reads(key) and not chart_versions.is_chartgen_only(key)
+    return finding.code in ("key-not-in-chart", "removed-value") and is_elsewhere
 
 
 def describe_replacement(key: KeyPath, pin: ChartPin) -> Hint:

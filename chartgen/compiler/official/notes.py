@@ -3,13 +3,14 @@
 from collections.abc import Iterator
 
 from chartgen.compiler.official.relevance import FIRST_CHART_WITH_RULES
-from chartgen.findings import Finding, Span, truncate_text
+from chartgen.findings import Finding, truncate_text
 from chartgen.schema import chart_versions
 from chartgen.schema.chart_pin import ChartPin
 
 
-def explain_pinned_version(pin: ChartPin, spans: tuple[Span, ...]) -> Iterator[Finding]:
+def explain_pinned_version(pin: ChartPin) -> Iterator[Finding]:
     """Yield notes on how a pinned chart version was resolved and which checks were skipped."""
+    spans = pin.origin.spans
     if pin.resolution == "unknown":
         message = (
             f"no known version of the official chart matches {truncate_text(pin.text)}; "
@@ -28,6 +29,10 @@ def explain_pinned_version(pin: ChartPin, spans: tuple[Span, ...]) -> Iterator[F
 
 def _describe_resolution(pin: ChartPin) -> str:
     """Return which chart version was checked in place of the pinned version, or "" for an exact match."""
+    if pin.origin.state == "unpinned":
+        return f"no chart version is pinned; checked against chart {pin.version}"
+    if pin.origin.state == "unknown":
+        return f"the chart version cannot be resolved from the repository; checked against chart {pin.version}"
     match pin.resolution:
         case "range":
             return f"checked against chart {pin.version}, the highest known version that matches {pin.text}"

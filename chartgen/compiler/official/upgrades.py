@@ -6,7 +6,7 @@ from typing import Any
 
 from chartgen import bundle
 from chartgen.compiler.checks import CheckResult
-from chartgen.findings import Finding, Span
+from chartgen.findings import Finding
 from chartgen.impact import upgrade_path
 from chartgen.kubernetes import image_name
 from chartgen.rules import image_versions
@@ -36,7 +36,7 @@ def find_upgrade_path(version: str, *, enterprise: bool = False, consul: str | N
     return [newest_by_consul[minor] for minor in minors] or later[-1:]
 
 
-def report_outdated_chart(pin: ChartPin, checked: CheckResult, spans: tuple[Span, ...]) -> Iterator[Finding]:
+def report_outdated_chart(pin: ChartPin, checked: CheckResult) -> Iterator[Finding]:
     """Yield one finding if the images in use have known vulnerabilities or a newer chart exists."""
     if pin.resolution in ("newer", "unknown"):
         return
@@ -58,16 +58,19 @@ def report_outdated_chart(pin: ChartPin, checked: CheckResult, spans: tuple[Span
         "chart-outdated",
         ". ".join([_summarize_vulnerabilities(pin, vulnerabilities), *_iter_caveats(pin, unassessed, checked)]),
         "unwise" if vulnerabilities else "note",
-        spans=spans,
+        spans=pin.origin.spans,
         found=_format_cves_by_image(assessed, vulnerabilities),
-        hint=_suggest_upgrade(pin, path, overridden, spans),
+        hint=_suggest_upgrade(pin, path, overridden),
     )
 
 
-def format_migrate_command(pin: ChartPin, spans: tuple[Span, ...]) -> str:
-    """Return the command that lists the upgrade steps. `spans` locate the pinned version in a deployment, if any."""
-    since = "" if spans and pin.resolution == "exact" else f" --from {pin.version}"
-    return f"chartgen migrate{since} --diff {shlex.quote(spans[0].source) if spans else 'FILE'}"
+def format_migrate_command(pin: ChartPin) -> str:
+    """Return the command that lists the upgrade steps from a pinned version."""
+    # `migrate` finds the version in a deployment, but not in a script
+    declaration = None if pin.origin.discovered_file else pin.origin.span
+    since = "" if declaration and pin.resolution == "exact" else f" --from {pin.version}"
+    file = declaration.source if declaration else pin.origin.discovered_file or "FILE"
+    return f"chartgen migrate{since} --diff {shlex.quote(file)}"
 
 
 def _get_consul_minor(version: str) -> tuple[int, int]:
@@ -146,7 +149,7 @@ def _iter_caveats(pin: ChartPin, unassessed: list[str], checked: CheckResult) ->
         yield f"The list may be incomplete: chartgen has no data before {first_year} or for this chart's Envoy image"
 
 
-def _suggest_upgrade(pin: ChartPin, path: list[str], overridden: list[str], spans: tuple[Span, ...]) -> str:
+def _suggest_upgrade(pin: ChartPin, path: list[str], overridden: list[str]) -> str:
     """Return the hint for an outdated chart: the upgrade path, and the overridden images to update."""
     keys = " and ".join(overridden)
     if not path:
@@ -154,5 +157,5 @@ def _suggest_upgrade(pin: ChartPin, path: list[str], overridden: list[str], span
     sentences = [f"upgrade path: {' → '.join([pin.name, *path])}"]
     if overridden:
         sentences.append(f"Update {keys} at each step, because the chart does not change an image that you set")
-    sentences.append(f"To list what each step changes, run `{format_migrate_command(pin, spans)}`")
+    sentences.append(f"To list what each step changes, run `{format_migrate_command(pin)}`")
     return ". ".join(sentences)
