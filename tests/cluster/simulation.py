@@ -56,7 +56,8 @@ class Simulation:
             self._provision_volume(claim)
         for volume in self._list("persistentvolumes"):
             is_provisioned = _PROVISIONED_BY in volume["metadata"].get("annotations", {})
-            if is_provisioned and volume["status"].get("phase") == "Released":
+            is_retained = volume["spec"]["persistentVolumeReclaimPolicy"] == "Retain"
+            if is_provisioned and not is_retained and volume["status"].get("phase") == "Released":
                 self._api.request(f"/api/v1/persistentvolumes/{volume['metadata']['name']}", "DELETE")
         for service in self._list("services"):
             if service["spec"]["type"] == "LoadBalancer" and not service["status"]["loadBalancer"].get("ingress"):
