@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from chartgen.discovery.terraform.expressions import evaluate_expression
+from chartgen.discovery.terraform.partial_values import iter_possible_entries
 from chartgen.discovery.terraform.scope import Scope
 from chartgen.discovery.terraform.syntax import Block, HclNode
 from chartgen.discovery.terraform.value import Entry, NotKnownError, Opaque, SetItems, Value, make_object, make_unknown
@@ -53,11 +54,13 @@ def expand_nested_blocks(parent: Block, block_type: str, scope: Scope) -> Iterat
             yield block, BlockInstance(scope)
         elif block.generated_type == block_type and "for_each" in block.attributes:
             iterator = block.attributes["iterator"].text if "iterator" in block.attributes else block_type
-            for instance in _expand_for_each(block.attributes["for_each"], iterator, scope):
+            for instance in _expand_for_each(block.attributes["for_each"], iterator, scope, is_dynamic=True):
                 yield from ((content, instance) for content in block.select("content"))
 
 
-def _expand_for_each(expression: HclNode, iterator: str, scope: Scope) -> list[BlockInstance]:
+def _expand_for_each(
+    expression: HclNode, iterator: str, scope: Scope, *, is_dynamic: bool = False
+) -> list[BlockInstance]:
     """Return an instance for each entry of a `for_each` collection, or one instance if it is unknown."""
     collection = evaluate_expression(expression, scope)
 
@@ -69,9 +72,9 @@ def _expand_for_each(expression: HclNode, iterator: str, scope: Scope) -> list[B
         _enforce_instance_limit(len(entries))
     except NotKnownError as error:
         unknown = make_unknown(str(error), expression.location)
-        if isinstance(collection.data, Opaque) and 0 < len(items := collection.data.items) <= MAX_INSTANCES:
-            # a partly known list, such as `concat(local.defaults, var.extra)`, which only `dynamic` accepts
-            return [BlockInstance(bind_entry(Entry(unknown, item)), reason=item.reason) for item in items]
+        if is_dynamic and isinstance(collection.data, Opaque) and 0 < len(collection.children) <= MAX_INSTANCES:
+            # a partly known collection, such as `concat(local.defaults, var.extra)`
+            return [BlockInstance(bind_entry(entry), reason=why) for entry, why in iter_possible_entries(collection)]
         return [BlockInstance(bind_entry(Entry(unknown, unknown)), reason=str(error))]
     is_keyed = isinstance(collection.data, dict | SetItems)
     keys = [entry.key.as_plain() if is_keyed else None for entry in entries]

@@ -5,6 +5,7 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
+from chartgen.discovery.terraform.partial_values import flatten_partial_maps
 from chartgen.discovery.terraform.text import UNKNOWN_TEXT, Location, Piece, Text
 from chartgen.discovery.terraform.value import Entry, NotKnownError, Value, make_string, make_unknown
 from chartgen.findings import KeyPath, Rejected, Span
@@ -16,11 +17,11 @@ _UNPRINTABLE = r"[\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]"
 
 def encode_yaml(_call: Location, value: Value) -> Value:
     """Encode a value in Terraform's block style, with quoted keys and strings."""
-    return Value(Text(tuple(_iter_yaml_pieces(value, ""))), value.location)
+    return Value(Text(tuple(_iter_yaml_pieces(flatten_partial_maps(value), ""))), value.location)
 
 
 def encode_json(_call: Location, value: Value) -> Value:
-    return Value(Text(tuple(_iter_json_pieces(value))), value.location)
+    return Value(Text(tuple(_iter_json_pieces(flatten_partial_maps(value)))), value.location)
 
 
 def _iter_yaml_pieces(value: Value, indent: str) -> Iterator[Piece]:
@@ -52,7 +53,7 @@ def _iter_json_pieces(value: Value) -> Iterator[Piece]:
         if index:
             yield Piece(",", value.location)
         if is_map:
-            yield from (_encode_scalar(key), Piece(":", key.location))
+            yield from (_encode_scalar(key), Piece(": " if key.reason else ":", key.location))
         yield from _iter_json_pieces(item)
     yield Piece("}" if is_map else "]", value.location)
 

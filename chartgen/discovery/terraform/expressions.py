@@ -6,11 +6,25 @@ import operator
 from collections.abc import Callable, Iterator, Sequence
 from types import NoneType
 
+from chartgen.discovery.terraform.partial_values import (
+    iter_possible_entries,
+    list_partial_entries,
+    mark_as_possible,
+    merge_entries,
+)
 from chartgen.discovery.terraform.scope import Function, Scope
 from chartgen.discovery.terraform.syntax import HclNode
 from chartgen.discovery.terraform.templates import render_inline_template
 from chartgen.discovery.terraform.text import Guard, Location, Text
-from chartgen.discovery.terraform.value import Entry, NotKnownError, Opaque, Value, make_string, normalize_number
+from chartgen.discovery.terraform.value import (
+    Entry,
+    NotKnownError,
+    Opaque,
+    Value,
+    make_string,
+    make_unknown,
+    normalize_number,
+)
 
 _ARITHMETIC: dict[str, Callable[[float, float], float]] = {
     "+": operator.add,
@@ -137,7 +151,8 @@ def _evaluate_conditional(node: HclNode, scope: Scope) -> Value:
 def _choose_branch(operands: Sequence[HclNode], scope: Scope, location: Location) -> Value:
     """Evaluate a chain of conditionals whose operands are `condition, result, …, default`.
 
-    If a condition is unknown and both results are strings, return both results, each with a guard.
+    If a condition is unknown and both results are strings, return both results, each with a guard. If they are
+    collections, return a partly known collection.
     """
     if len(operands) == 1:
         return evaluate_expression(operands[0], scope)
@@ -147,11 +162,24 @@ def _choose_branch(operands: Sequence[HclNode], scope: Scope, location: Location
             return _choose_branch(operands[1:2] if condition.as_bool() else operands[2:], scope, location)
         first, second = evaluate_expression(operands[1], scope), _choose_branch(operands[2:], scope, location)
     if not isinstance(first.data, Text) or not isinstance(second.data, Text):
-        raise NotKnownError(condition.reason)
+        return _combine_collections((first, second), condition.reason, location)
     guard = Guard(operands[0].location, False, condition.reason)
     return Value(
         Text.concatenate((first.data.with_guard(guard), second.data.with_guard(guard._replace(is_else=True)))), location
     )
+
+
+def _combine_collections(branches: Sequence[Value], reason: str, location: Location) -> Value:
+    """Return the list or map that may have the items of any branch. Raise `NotKnownError` for other types."""
+    data = [branch.data for branch in branches]
+    if not any(branch.is_error for branch in branches):
+        if all(isinstance(item, list | Opaque) for item in data) and any(isinstance(item, list) for item in data):
+            items = (mark_as_possible(item, reason) for branch in branches for item in branch.as_partial_list())
+            return Value(Opaque(reason, items=tuple(items)), location)
+        if all(isinstance(item, dict | Opaque) for item in data) and any(isinstance(item, dict) for item in data):
+            entries = (entry for branch in branches for entry in list_partial_entries(branch))
+            return merge_entries([Entry(key, mark_as_possible(item, reason)) for key, item in entries], location)
+    raise NotKnownError(reason)
 
 
 def _evaluate_object(node: HclNode, scope: Scope) -> Value:
@@ -164,32 +192,36 @@ def _evaluate_object(node: HclNode, scope: Scope) -> Value:
     return Value(entries, node.location)
 
 
-def _iter_loop_scopes(node: HclNode, scope: Scope) -> Iterator[Scope]:
-    """Yield the scope of each iteration of a `for` expression that passes its condition."""
-    header = node.select("for_intro")[0]
-    conditions = [condition.children[-1] for condition in node.select("for_cond")]
-    for entry in evaluate_expression(header.select("expression")[0], scope).as_entries():
+def _iter_loop_scopes(node: HclNode, scope: Scope) -> Iterator[tuple[Scope, str]]:
+    """Yield (scope, why the iteration may not happen or "") for each iteration of a `for` expression."""
+    header, clauses = node.select("for_intro")[0], node.select("for_cond")
+    for entry, reason in iter_possible_entries(evaluate_expression(header.select("expression")[0], scope)):
         inner = scope.bind_loop(header, entry)
-        if all(evaluate_expression(condition, inner).as_bool() for condition in conditions):
-            yield inner
+        condition = evaluate_expression(clauses[0].children[-1], inner) if clauses else Value(True, node.location)
+        if condition.reason and (reason or not condition.is_error):
+            yield inner, reason or condition.reason
+        elif condition.as_bool():
+            yield inner, reason
 
 
 def _evaluate_for_list(node: HclNode, scope: Scope) -> Value:
-    return Value(
-        [evaluate_expression(node.select("expression")[0], inner) for inner in _iter_loop_scopes(node, scope)],
-        node.location,
-    )
+    loops = list(_iter_loop_scopes(node, scope))
+    items = [mark_as_possible(evaluate_expression(node.select("expression")[0], inner), why) for inner, why in loops]
+    reason = next((why for _, why in loops if why), "")
+    return Value(Opaque(reason, items=tuple(items)) if reason else items, node.location)
 
 
 def _evaluate_for_map(node: HclNode, scope: Scope) -> Value:
     if node.select("ellipsis"):
         return _reject_syntax(node, scope)
     key_node, value_node = node.select("expression")
-    entries = {}
-    for inner in _iter_loop_scopes(node, scope):
-        key = evaluate_expression(key_node, inner)
-        entries[key.as_string()] = Entry(Value(key.as_text(), key.location), evaluate_expression(value_node, inner))
-    return Value(entries, node.location)
+    entries = []
+    for inner, reason in _iter_loop_scopes(node, scope):
+        key, value = evaluate_expression(key_node, inner), evaluate_expression(value_node, inner)
+        if reason and not isinstance(key.data, Text):
+            key = make_unknown(reason, key.location)
+        entries.append(Entry(Value(key.as_text(), key.location), mark_as_possible(value, reason)))
+    return merge_entries(entries, node.location)
 
 
 def _evaluate_call(node: HclNode, scope: Scope) -> Value:

@@ -1,23 +1,24 @@
 """Terraform functions that are commonly used to build Helm values. The first argument is the call's location."""
 
-import re
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from dataclasses import replace
 
-from chartgen.discovery.segments import LINE
 from chartgen.discovery.terraform import encoding
+from chartgen.discovery.terraform.partial_values import get_possible_value, list_partial_entries, merge_entries
 from chartgen.discovery.terraform.scope import Function
+from chartgen.discovery.terraform.string_functions import STRING_FUNCTIONS
 from chartgen.discovery.terraform.text import Location, Text
 from chartgen.discovery.terraform.value import (
-    MAX_SIZE,
     Entry,
     NotKnownError,
     Opaque,
     Value,
     make_set,
-    make_string,
     redact_value,
 )
+
+# Terraform's own limit
+_MAX_RANGE_LENGTH = 1024
 
 
 def _call_try(_call: Location, first: Value, *others: Value) -> Value:
@@ -32,7 +33,7 @@ def _call_can(call: Location, value: Value) -> Value:
 
 
 def _has_error(value: Value) -> bool:
-    return value.is_error or any(map(_has_error, value.children))
+    return value.is_error or (not get_possible_value(value) and any(map(_has_error, value.children)))
 
 
 def _call_coalesce(_call: Location, first: Value, *others: Value) -> Value:
@@ -89,8 +90,8 @@ def _call_flatten(call: Location, values: Value) -> Value:
 
 
 def _call_merge(call: Location, *maps: Value) -> Value:
-    entries = {key: entry for value in maps if value.data is not None for key, entry in value.as_map().items()}
-    return Value(entries, call)
+    entries = [entry for value in maps if value.data is not None for entry in list_partial_entries(value)]
+    return merge_entries(entries, call)
 
 
 def _call_lookup(_call: Location, collection: Value, key: Value, default: Value | None = None) -> Value:
@@ -117,87 +118,19 @@ def _call_length(call: Location, value: Value) -> Value:
     return Value(len(value.data if isinstance(value.data, list | dict) else value.as_string()), call)
 
 
+def _call_range(call: Location, first: Value, limit: Value | None = None, step: Value | None = None) -> Value:
+    start, stop = (first.as_number(), limit.as_number()) if limit else (0, first.as_number())
+    increment = step.as_number() if step else 1 if start <= stop else -1
+    if not (isinstance(start, int) and isinstance(stop, int) and isinstance(increment, int) and increment):
+        raise NotKnownError("chartgen evaluates range() only for integers and a nonzero step")
+    if not 0 <= (stop - start) / increment <= _MAX_RANGE_LENGTH:
+        raise NotKnownError("Terraform rejects this range", is_error=True)
+    return Value([Value(number, call) for number in range(start, stop, increment)], call)
+
+
 def _call_zipmap(call: Location, keys: Value, values: Value) -> Value:
     pairs = zip(keys.as_list(), values.as_list(), strict=False)
     return Value({key.as_string(): Entry(key, value) for key, value in pairs}, call)
-
-
-def _call_join(call: Location, separator: Value, values: Value) -> Value:
-    texts = [text for item in values.as_list() for text in (separator.as_text(), item.as_text())]
-    return _concatenate_texts(iter(texts[1:]), call)
-
-
-def _call_split(call: Location, separator: Value, value: Value) -> Value:
-    if not separator.as_string():
-        raise NotKnownError("chartgen does not evaluate split() with an empty separator")
-    return Value([make_string(part, value.location) for part in value.as_string().split(separator.as_string())], call)
-
-
-def _call_format(call: Location, template: Value, *arguments: Value) -> Value:
-    """Evaluate `format()` with the verbs `%s`, `%d`, `%v` and `%t`."""
-    remaining = iter(arguments)
-
-    def format_verb(verb: str) -> Text:
-        if verb == "%%":
-            return Text.from_string("%", template.location)
-        if verb not in ("%s", "%d", "%v", "%t") or (argument := next(remaining, None)) is None:
-            raise NotKnownError("chartgen does not evaluate this format() string")
-        return argument.as_text()
-
-    template.as_string()
-    return _replace_matches(call, template, "%.?", format_verb)
-
-
-def _call_replace(call: Location, value: Value, search: Value, replacement: Value) -> Value:
-    if re.fullmatch(r"/.*/|", search.as_string(), re.DOTALL):
-        raise NotKnownError("chartgen does not evaluate regular expressions")
-    # an unknown piece could contain a match
-    value.as_string()
-    return _replace_matches(call, value, re.escape(search.as_string()), lambda _: replacement.as_text())
-
-
-def _call_indent(call: Location, width: Value, value: Value) -> Value:
-    text, spaces = value.as_text(), " " * min(int(width.as_number()), 1000)
-    lines = [line.span() for line in LINE.finditer(text.string)]
-    return _concatenate_texts((_pad_line(text.slice(*line), spaces) for line in lines), call)
-
-
-def _pad_line(line: Text, spaces: str) -> Text:
-    """Append spaces after a line's newline, in the same conditional branch as the newline."""
-    return Text((*line.pieces, line.pieces[-1]._replace(text=spaces))) if line.string.endswith("\n") else line
-
-
-def _replace_matches(call: Location, value: Value, pattern: str, substitute: Callable[[str], Text]) -> Value:
-    """Replace each match in a string. The other text keeps its locations."""
-    text = value.as_text()
-
-    def generate_parts() -> Iterator[Text]:
-        offset = 0
-        for match in re.finditer(pattern, text.string):
-            yield from (text.slice(offset, match.start()), substitute(match[0]))
-            offset = match.end()
-        yield text.slice(offset, len(text.string))
-
-    return _concatenate_texts(generate_parts(), call)
-
-
-def _concatenate_texts(texts: Iterator[Text], location: Location) -> Value:
-    """Concatenate strings. Raise `NotKnownError` as soon as the result exceeds `MAX_SIZE`."""
-    parts, size = [], 0
-    for text in texts:
-        parts.append(text)
-        size += len(text.string) + 10 * len(text.pieces)
-        if size > MAX_SIZE:
-            raise NotKnownError("the value is too large to evaluate")
-    return Value(Text.concatenate(parts), location)
-
-
-def _trim_patterns(value: Value, *, prefix: str = "", suffix: str = "") -> Value:
-    """Remove the regular expression `prefix` from the start of a string, and `suffix` from its end."""
-    text = value.as_text()
-    start = match.end() if (match := re.match(prefix, text.string)) else 0
-    end = match.start() if (match := re.compile(suffix + r"\Z").search(text.string, start)) else len(text.string)
-    return Value(text.slice(start, end), value.location)
 
 
 def _convert_unless_null(convert: Callable[[Value], bool | int | float | Text]) -> Function:
@@ -222,23 +155,12 @@ FUNCTIONS: dict[str, Function] = {
     "merge": _call_merge,
     "min": lambda _, first, *others: min((first, *others), key=Value.as_number),
     "one": _call_one,
+    "range": _call_range,
     "sort": lambda call, values: Value(sorted(values.as_list(), key=Value.as_string), call),
     "values": lambda call, value: Value([entry.value for entry in value.as_entries()], call),
     "zipmap": _call_zipmap,
     # strings
-    "chomp": lambda _, value: _trim_patterns(value, suffix=r"(?<![\r\n])[\r\n]*"),
-    "endswith": lambda call, value, suffix: Value(value.as_string().endswith(suffix.as_string()), call),
-    "format": _call_format,
-    "indent": _call_indent,
-    "join": _call_join,
-    "lower": lambda _, value: make_string(value.as_string().lower(), value.location),
-    "replace": _call_replace,
-    "split": _call_split,
-    "startswith": lambda call, value, prefix: Value(value.as_string().startswith(prefix.as_string()), call),
-    "trimprefix": lambda _, value, prefix: _trim_patterns(value, prefix=re.escape(prefix.as_string())),
-    "trimspace": lambda _, value: _trim_patterns(value, prefix=r"\s*", suffix=r"(?<!\s)\s*"),
-    "trimsuffix": lambda _, value, suffix: _trim_patterns(value, suffix=re.escape(suffix.as_string())),
-    "upper": lambda _, value: make_string(value.as_string().upper(), value.location),
+    **STRING_FUNCTIONS,
     # encodings
     "jsondecode": encoding.decode_yaml_or_json,
     "jsonencode": encoding.encode_json,

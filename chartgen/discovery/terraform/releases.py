@@ -9,6 +9,7 @@ from chartgen.discovery.charts import ChartIdentity
 from chartgen.discovery.deployment import Deployment, Layer
 from chartgen.discovery.local_charts import can_contain_consul, find_chart_uses
 from chartgen.discovery.repository import Repository
+from chartgen.discovery.terraform.partial_values import get_possible_value, mark_as_possible
 from chartgen.discovery.terraform.set_layers import SENSITIVE_ARGUMENTS, SET_ARGUMENTS, build_set_layer
 from chartgen.discovery.terraform.text import Location, Text
 from chartgen.discovery.terraform.value import Opaque, Value, redact_value
@@ -131,6 +132,8 @@ def _build_layers(repository: Repository, release: TerraformRelease) -> tuple[La
 
 def _redact_set_value(assignment: Value) -> Value:
     """Return a `set_sensitive` or `set_wo` assignment with its value redacted."""
+    if possible := get_possible_value(assignment):
+        return mark_as_possible(_redact_set_value(possible), assignment.reason)
     if not isinstance(assignment.data, dict) or "value" not in assignment.data:
         return assignment
     entry = assignment.data["value"]

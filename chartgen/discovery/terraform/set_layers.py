@@ -6,8 +6,9 @@ from collections.abc import Mapping
 from chartgen.discovery.deployment import Layer
 from chartgen.discovery.layers import build_unknown_layer, parse_assignment_layer, parse_text_layer
 from chartgen.discovery.segments import Segment
+from chartgen.discovery.terraform.partial_values import get_possible_value
 from chartgen.discovery.terraform.text import Text
-from chartgen.discovery.terraform.value import NotKnownError, Value
+from chartgen.discovery.terraform.value import NotKnownError, Value, make_unknown
 
 # from lowest to highest precedence; the provider removed `set_string` in 2020
 SET_ARGUMENTS = ("set", "set_list", "set_sensitive", "set_wo", "set_string")
@@ -19,8 +20,12 @@ _PARENT_KEYS = re.compile(r"((?:\\.|[^\\])+)\.", re.DOTALL)
 
 def build_set_layer(argument: str, assignment: Value) -> Layer:
     """Return the layer for one `set`-style entry with `name`, `value` and `type`, or an unknown layer on failure."""
+    possible = get_possible_value(assignment)
     try:
-        fields = {name: entry.value for name, entry in assignment.as_map().items() if entry.value.data is not None}
+        entries = (possible or assignment).as_map()
+        fields = {name: entry.value for name, entry in entries.items() if entry.value.data is not None}
+        if possible and "value" in fields:
+            fields["value"] = make_unknown(assignment.reason, fields["value"].location)
         if "name" not in fields:
             raise NotKnownError("the assignment has no name")
         return _parse_assignment(argument, fields)

@@ -27,6 +27,10 @@ class Opaque:
     get_attribute: "Callable[[str, Location], Value] | None" = None
     # for a list that is partly known: its items, where an unknown item stands for any number of items
     items: "tuple[Value, ...]" = ()
+    # for a map that is partly known: its entries, where a key may be unknown or occur more than once
+    entries: "tuple[Entry, ...]" = ()
+    # for one of these items or entries that may be absent: its value if it is present
+    possible: "Value | None" = None
 
 
 class Entry(NamedTuple):
@@ -74,7 +78,8 @@ class Value:
         if isinstance(self.data, dict):
             return [entry.value for entry in self.data.values()]
         if isinstance(self.data, Opaque):
-            return list(self.data.items)
+            possible = [self.data.possible] if self.data.possible else []
+            return [*self.data.items, *(entry.value for entry in self.data.entries), *possible]
         return self.data if isinstance(self.data, list) else []
 
     @property

@@ -10,6 +10,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from chartgen.discovery.deployment import Layer, Unknown
 from chartgen.discovery.layers import build_unknown_layer, parse_text_layer, read_file_layer
 from chartgen.discovery.repository import Repository
+from chartgen.discovery.terraform.partial_values import get_possible_value
 from chartgen.discovery.terraform.text import Guard, Text
 from chartgen.discovery.terraform.value import Value, find_whole_file
 from chartgen.findings import KeyPath, Span, has_errors
@@ -22,6 +23,8 @@ MAX_BRANCHES = 60
 def build_values_layer(repository: Repository, value: Value) -> Layer:
     """Return the layer for one item of a `helm_release`'s `values` list."""
     span = value.location.to_span()
+    if (possible := get_possible_value(value)) and isinstance(possible.data, Text):
+        return _parse_branches(possible.data.with_guard(Guard(value.location, False, value.reason)), span)
     if not isinstance(value.data, Text):
         return build_unknown_layer(span, value.reason or "the item is not a string")
     if find_whole_file(value) and repository.is_file(span.source):

@@ -1,5 +1,7 @@
 """Conversion of an input variable's value to its declared type."""
 
+from dataclasses import replace
+
 from chartgen.discovery.terraform.expressions import evaluate_expression
 from chartgen.discovery.terraform.scope import Scope
 from chartgen.discovery.terraform.syntax import HclNode
@@ -11,8 +13,10 @@ _PRIMITIVES = {"string": Value.as_text, "number": Value.as_number, "bool": Value
 
 def convert_to_type(value: Value, constraint: HclNode, scope: Scope) -> Value:
     """Apply a type constraint, including the defaults of optional attributes. A mismatch gives an unknown value."""
-    if value.data is None or isinstance(value.data, Opaque):
+    if value.data is None:
         return value
+    if isinstance(value.data, Opaque):
+        return Value(_convert_known_parts(value.data, constraint, scope), value.location)
     name, arguments = _parse_constraint(constraint)
     try:
         if name in _PRIMITIVES:
@@ -27,6 +31,24 @@ def convert_to_type(value: Value, constraint: HclNode, scope: Scope) -> Value:
     except NotKnownError as error:
         return Value(Opaque(error.opaque.reason), value.location)
     return value
+
+
+def _convert_known_parts(data: Opaque, constraint: HclNode, scope: Scope) -> Opaque:
+    """Apply a type constraint to the known parts of a collection. Drop them if it is not a collection type."""
+    name, arguments = _parse_constraint(constraint)
+    if name == "optional" and arguments:
+        return _convert_known_parts(data, arguments[0], scope)
+    if data.possible:
+        return replace(data, possible=convert_to_type(data.possible, constraint, scope))
+    if not arguments:
+        return data
+    if name not in ("list", "set", "map"):
+        return replace(data, items=(), entries=())
+    return replace(
+        data,
+        items=tuple(convert_to_type(item, arguments[0], scope) for item in data.items),
+        entries=tuple(Entry(key, convert_to_type(item, arguments[0], scope)) for key, item in data.entries),
+    )
 
 
 def _parse_constraint(constraint: HclNode) -> tuple[str, list[HclNode]]:

@@ -49,6 +49,7 @@ def test_unknown_assignment_affects_as_little_as_possible(body: str, unknown: st
     "body",
     [
         'set_sensitive = [{ name = "a", value = "hunter2" }]',
+        'set_sensitive = var.unknown ? [{ name = "a", value = "hunter2" }] : []',
         'set_wo = [{ name = "a", value = base64encode("hunter2") }]',
         'set_sensitive {\nname = "a"\nvalue = "hunter2,x"\n}',
         'dynamic "set_sensitive" {\nfor_each = { a = "hunter2" }\ncontent {\nname = set_sensitive.key\n'
