@@ -19,6 +19,8 @@ from chartgen.findings import Span
 Parameters = Mapping[str, Any]
 # bounds the product of a matrix
 _MAX_APPLICATIONS = 1_000
+# present in a set of parameters that has more parameters than the repository shows
+_INCOMPLETE: Parameters = {"(other parameters)": UNKNOWN}
 
 
 def expand_application_set(repository: Repository, spec: YamlCursor) -> Iterator[YamlCursor]:
@@ -67,7 +69,12 @@ class _GeneratorExpander:
         return node.rewrite_strings("{{", expand_string)
 
     def generate_parameters(self, generator: YamlCursor) -> Iterator[Parameters]:
-        """Yield a generator's parameters for each Application.
+        """Yield a generator's parameters for each Application, except those that its `selector` certainly rejects."""
+        selector = generator.get("selector")
+        return (parameters for parameters in self._run_generator(generator) if _can_match(selector, parameters))
+
+    def _run_generator(self, generator: YamlCursor) -> Iterator[Parameters]:
+        """Yield each set of a generator's parameters.
 
         A generator that needs a cluster or an API yields one set of parameters, which contains only its `values`.
         """
@@ -83,7 +90,7 @@ class _GeneratorExpander:
             yield from self._merge_generators(generator.get("merge"))
         else:
             options = next((node for key, node in generator.entries.items() if key != "selector"), generator)
-            for parameters in list(self._run_git_generator(generator.get("git"))) or [{}]:
+            for parameters in list(self._run_git_generator(generator.get("git"))) or [_INCOMPLETE]:
                 yield {"values": self.substitute_parameters(options.get("values"), parameters), **parameters}
 
     def _merge_generators(self, options: YamlCursor) -> Iterator[Parameters]:
@@ -112,12 +119,48 @@ class _GeneratorExpander:
         paths = [PurePosixPath(name) for name in self._repository.files]
         files = [path.relative_to(root) for path in paths if path.is_relative_to(root)]
         directories = sorted({parent for file in files for parent in file.parents[:-1]})
+        prefixed = _INCOMPLETE if options.get("pathParamPrefix").is_set else {}
         for directory in _select_paths(directories, options.get("directories")):
-            yield {"path": _build_path_parameters(directory)}
+            yield {"path": _build_path_parameters(directory), **prefixed}
         for file in _select_paths(files, options.get("files")):
             content = read_node(self._repository, str(root / file))
             path = {**_build_path_parameters(file.parent), "filename": file.name}
-            yield from ({**item.entries, "path": path} for item in content.items or [content])
+            yield from ({**item.entries, "path": path, **prefixed} for item in content.items or [content])
+
+
+def _can_match(selector: YamlCursor, parameters: Parameters) -> bool:
+    """Return whether a generator's parameters may satisfy a label selector. What is unknown may satisfy anything."""
+    requirements = [(key, "In", [value.text]) for key, value in selector.get("matchLabels").entries.items()]
+    requirements += [
+        (
+            item.get("key").text or "",
+            item.get("operator").text or "",
+            [value.text for value in item.get("values").items],
+        )
+        for item in selector.get("matchExpressions").items
+    ]
+    for key, operator, values in requirements:
+        label = _get_label(parameters, key)
+        if key and label is not UNKNOWN and None not in values:
+            results = {
+                "In": label in values,
+                "NotIn": label not in values,
+                "Exists": label is not None,
+                "DoesNotExist": label is None,
+            }
+            if not results.get(operator, True):
+                return False
+    return True
+
+
+def _get_label(parameters: Parameters, key: str) -> object:
+    """Return the text of the parameter with a dotted name, None if it is certainly absent, or `UNKNOWN`."""
+    names = [key] if key in parameters else key.split(".")
+    if names[0] not in parameters and parameters.keys().isdisjoint(_INCOMPLETE):
+        return None
+    value = get_field(parameters, names)
+    text = value.text if isinstance(value, YamlCursor) else value
+    return text if isinstance(text, str) else UNKNOWN
 
 
 def _select_paths(paths: list[PurePosixPath], rules: YamlCursor) -> list[PurePosixPath]:

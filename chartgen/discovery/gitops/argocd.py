@@ -21,6 +21,10 @@ from chartgen.discovery.layers import build_unknown_layer, parse_assignment_laye
 from chartgen.discovery.repository import Repository
 from chartgen.discovery.segments import Segment
 from chartgen.discovery.yaml_nodes import YamlCursor, build_node_layers, get_first_nonempty_node
+from chartgen.findings import Finding
+
+# a path in another source of the Application, such as `$values/consul.yaml`, without variables
+_VALUES_REFERENCE = re.compile(r"\$(?!ARGOCD_)[\w-]+/[^$]+")
 
 
 def read_deployments(repository: Repository) -> Discovery:
@@ -71,6 +75,8 @@ def _read_application_source(repository: Repository, source: YamlCursor, deploym
         for name, path in files:
             if path.unknown:
                 yield build_unknown_layer(path.value_span, path.unknown.reason)
+            elif name is None and not is_optional and _VALUES_REFERENCE.fullmatch(path.text or ""):
+                yield _report_missing_file(path)
             elif not (is_optional and name and not repository.is_file(name)):
                 yield read_file_layer(repository, name, path.value_span)
         # Argo CD ignores `values` if there is a `valuesObject`
@@ -78,6 +84,15 @@ def _read_application_source(repository: Repository, source: YamlCursor, deploym
         yield from _read_parameters(helm)
 
     return GitOpsRelease(deployment, chart, read_layers, [name for name, _ in files])
+
+
+def _report_missing_file(path: YamlCursor) -> Layer:
+    """Return the layer for a missing `$values/…` file. It is only a warning, because `$values` may be elsewhere."""
+    hint = "correct the path; if the file is in another repository, check it there"
+    warning = Finding(
+        "file-not-found", f"values file not found: {path.text}", "unwise", spans=(path.value_span,), hint=hint
+    )
+    return build_unknown_layer(path.value_span, f"{path.text} is not in the repository", [warning])
 
 
 def _identify_chart(repository: Repository, source: YamlCursor) -> Chart:

@@ -35,12 +35,12 @@ class FluxObjects:
         self.repository, self.manifests = repository, ManifestReader(repository, _GROUPS)
         builder = OverlayBuilder(self.manifests)
         self.builds: list[FluxBuild] = []
-        for item in (item for objects in builder.build_root_overlays() for item in objects):
+        roots = [item for objects in builder.build_root_overlays() for item in objects]
+        kustomizations = [item for item in roots if item.kind == "Kustomization"]
+        sources = {item.node.get("spec", "sourceRef", "name").text for item in kustomizations}
+        for item in kustomizations:
             spec = item.node.get("spec")
-            path = spec.get("path").text if item.kind == "Kustomization" else None
-            # the root is skipped because it usually is the root of another repository
-            directory = path and path.strip("./") and find_path_from_root(repository, path, spec.document.name)
-            if directory:
+            if directory := _find_applied_directory(repository, spec, is_only_source=len(sources) == 1):
                 self.builds.append(FluxBuild(builder.build_flux_path(directory, spec), item))
         self.builds += map(FluxBuild, builder.build_root_overlays())
         self._by_name: dict[tuple[str | None, str | None], list[tuple[FluxBuild, KubernetesObject]]] = {}
@@ -108,6 +108,18 @@ class FluxObjects:
         except ValueError:
             return None
         return [Segment(text, entry.span._replace(text=""))]
+
+
+def _find_applied_directory(repository: Repository, spec: YamlCursor, *, is_only_source: bool) -> str | None:
+    """Return the directory that a Flux Kustomization applies, or None if it is not known to be in this repository."""
+    path = spec.get("path")
+    if path.text and path.text.strip("./"):
+        return find_path_from_root(repository, path.text, spec.document.name)
+    # every repository has a root, so it takes more evidence; `flux bootstrap` names its own source flux-system
+    is_own_source = is_only_source or spec.get("sourceRef", "name").text == "flux-system"
+    if path.unknown or not is_own_source or not spec.get("postBuild").is_set:
+        return None
+    return repository.resolve(repository.root, ".")
 
 
 def get_generator_file(source: KubernetesObject, key: str) -> str | None:

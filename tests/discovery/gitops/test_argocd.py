@@ -118,3 +118,41 @@ def test_application_set_is_expanded(is_go: bool, generator: str, name: str, exp
     text = text.replace("NAME", f"{{{{{dot}{name}}}}}").replace("COUNT", f"{{{{ {dot}count }}}}")
     found = discover({"set.yaml": text, "env/eu/config.json": '{"count": 5}', "env/old/notes.txt": ""})
     assert {item.release: merge_values(item)["server"].get("replicas") for item in found.deployments} == expected
+
+
+@pytest.mark.parametrize(
+    ("generator", "selector", "releases"),
+    [
+        ("LIST", "matchLabels: {env: prod}", {"a"}),
+        ("LIST", "matchLabels: {site.url: 'https://b'}", {"b"}),
+        ("LIST", "matchExpressions: [{key: env, operator: NotIn, values: [prod]}]", {"b", "c"}),
+        ("LIST", "matchExpressions: [{key: env, operator: Exists}, {key: id, operator: In, values: [b, c]}]", {"b"}),
+        ("LIST", "matchExpressions: [{key: env, operator: DoesNotExist}]", {"c"}),
+        ("matrix: {generators: [{clusters: {}}, {LIST}]}", "matchLabels: {env: prod, name: eu}", {"a", "c"}),
+        ("matrix: {generators: [{clusters: {}}, {LIST, selector: {matchLabels: {env: dev}}}]}", "", {"b"}),
+        ("git: {files: [{path: '*/config.json'}]}", "matchLabels: {path.basename: eu}", {"d"}),
+    ],
+)
+def test_selector_drops_only_what_it_certainly_rejects(generator: str, selector: str, releases: set[str]) -> None:
+    elements = "list: {elements: [{id: a, env: prod}, {id: b, env: dev, site: {url: 'https://b'}}, {id: c}]}"
+    generator = f"{{{generator.replace('LIST', elements)}, selector: {{{selector}}}}}"
+    text = APPLICATION_SET.replace("IS_GO", "true").replace("GENERATOR", generator).replace("NAME", "{{.id}}")
+    found = discover({"set.yaml": text, "eu/config.json": '{"id": "d"}', "us/config.json": '{"id": "e"}'})
+    assert {item.release for item in found.deployments} == releases
+
+
+@pytest.mark.parametrize(
+    ("helm", "codes"),
+    [
+        ("valueFiles: [$values/consul.yaml]", ["file-not-found"]),
+        ("valueFiles: [$values/env/*.yaml]", ["file-not-found"]),
+        ("valueFiles: [$values/consul.yaml], ignoreMissingValueFiles: true", []),
+        ("valueFiles: [$values/$ARGOCD_APP_NAME.yaml]", []),
+    ],
+)
+def test_missing_file_of_another_source_is_unknown_and_a_warning(helm: str, codes: list[str]) -> None:
+    sources = f'  sources: [{{repoURL: "{HASHICORP}", chart: consul, helm: {{{helm}}}}}, {{ref: values}}]'
+    deployment = discover_one({"app.yaml": APPLICATION + sources})
+    findings = [finding for layer in deployment.layers for finding in layer.findings]
+    assert [(finding.code, finding.severity) for finding in findings] == [(code, "warning") for code in codes]
+    assert list_unknown(deployment) == {()}

@@ -210,3 +210,25 @@ def test_values_files_replace_the_values_of_the_chart(values_files: str, expecte
 def test_defaults_of_a_remote_chart_are_not_an_unknown_source() -> None:
     release = format_git_release("charts/consul/values.yaml", "https://github.com/hashicorp/consul-k8s")
     assert list_unknown(discover_one({"release.yaml": release})) == set()
+
+
+@pytest.mark.parametrize(
+    ("path", "source", "other_source", "expected"),
+    [
+        ("path: ./", "ops", "ops", {"key": 3}),
+        ("prune: true", "ops", "ops", {"key": 3}),
+        ("path: .", "flux-system", "ops", {"key": 3}),
+        ("path: ./", "podinfo", "flux-system", {}),
+    ],
+)
+def test_variables_apply_to_the_root_unless_it_is_another_repositorys(
+    path: str, source: str, other_source: str, expected: object
+) -> None:
+    root = FLUX_KUSTOMIZATION.replace("path: ./base", path)
+    files = {
+        "source.yaml": SOURCE,
+        "release.yaml": RELEASE + "  values:\n    key: ${COUNT}\n",
+        "root.yaml": f"{root}  sourceRef: {{name: {source}}}\n  postBuild: {{substitute: {{COUNT: '3'}}}}",
+        "other.yaml": f"{FLUX_KUSTOMIZATION}  sourceRef: {{name: {other_source}}}",
+    }
+    assert merge_values(discover_one(files)) == expected
