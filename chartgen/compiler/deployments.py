@@ -7,11 +7,11 @@ from typing import NamedTuple
 from chartgen import values
 from chartgen.compiler import pipeline, unknown_values
 from chartgen.compiler.official.keys import is_about_key_of_other_version
-from chartgen.compiler.official.relevance import is_about_image_version
+from chartgen.compiler.official.relevance import is_about_image_version, is_about_type
 from chartgen.compiler.options import Options
 from chartgen.discovery.deployment import Deployment, Layer, Unknown
 from chartgen.discovery.layers import build_unknown_layer
-from chartgen.findings import Finding, Hint, Span, format_path
+from chartgen.findings import Finding, Hint, KeyPath, Span, format_path
 from chartgen.findings.caveats import adapt_caveat_to_deployment, warn_of_activation
 from chartgen.schema.chart_pin import resolve_pin
 from chartgen.schema.pin_origin import PinOrigin
@@ -37,13 +37,25 @@ def check_deployment(deployment: Deployment, options: Options) -> DeploymentResu
     unknown_paths = frozenset(value.path for value in unknown)
     loaded, options = load_deployment(deployment, options)
     checked = pipeline.run_pipeline(loaded, options)
-    findings = [
-        _add_fallback_location(_adapt_to_deployment(finding), deployment)
-        for finding in unknown_values.select_certain_findings(checked, unknown_paths)
-    ]
+    certain = unknown_values.select_certain_findings(checked, unknown_paths)
+    certain += _check_sensitive_types(deployment, options, unknown_paths)
+    findings = [_add_fallback_location(_adapt_to_deployment(finding), deployment) for finding in certain]
     if options.pin_origin.state != "pinned":
         findings = [*_adjust_unpinned_findings(findings, is_unknown=options.pin_origin.state == "unknown")]
     return DeploymentResult(deployment, _redact_secrets(findings, layers), unknown)
+
+
+def _check_sensitive_types(deployment: Deployment, options: Options, unknown: frozenset[KeyPath]) -> Iterator[Finding]:
+    """Yield a finding for each sensitive string that is assigned to a key of another type."""
+    if not any(layer.stand_in for layer in deployment.layers):
+        return
+    layers = tuple(layer.stand_in or layer for layer in deployment.layers)
+    loaded, _ = load_deployment(replace(deployment, layers=layers), options)
+    for finding in pipeline.run_pipeline(loaded, options).findings:
+        if is_about_type(finding) and finding.path in unknown.difference(loaded.unreadable_paths or ()):
+            # the finding's own text describes the stand-in
+            message, hint = f"{format_path(finding.path)} has the wrong type", "correct the value or the key"
+            yield replace(finding, message=message, found="a sensitive string", hint=hint, fix=None, parts=())
 
 
 def _adapt_to_deployment(finding: Finding) -> Finding:

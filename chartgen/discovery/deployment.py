@@ -28,6 +28,8 @@ class Layer(NamedTuple):
     findings: tuple[Finding, ...] = ()
     # text that the tool marks as sensitive, which findings never show
     secrets: tuple[str, ...] = ()
+    # the same layer with a harmless string in place of each sensitive string that is unknown here, to check its type
+    stand_in: "Layer | None" = None
 
 
 @dataclass(frozen=True)

@@ -112,4 +112,5 @@ def _move_paths(layer: Layer, move: _MovePath) -> Layer:
             lines=["" if number in dropped_lines else line for number, line in enumerate(source.lines, 1)],
         ),
         unknown=tuple(item._replace(path=moved) for item in layer.unknown if (moved := move(item.path)) is not None),
+        stand_in=None,
     )

@@ -87,11 +87,16 @@ def _is_about_input(finding: Finding) -> bool:
     return not finding.path or finding.about in ("setup", "whole text", "other file")
 
 
-def _is_about_structure(finding: Finding) -> bool:
-    """Return whether a finding is about the chart's keys and types, excluding agent options in `extraConfig`."""
+def is_about_type(finding: Finding) -> bool:
+    """Return whether a finding is about a value of the wrong type."""
     # booleans that also accept "-" are enums in the schema
     is_boolean = finding.code == "bad-enum" and True in nodes.get_keywords(finding.path).get("enum", ())
-    is_structural = is_boolean or finding.about in ("key", "type", "entry") or finding.code in _STRUCTURE_CODES
+    return is_boolean or finding.about == "type" or finding.code in _STRUCTURE_CODES
+
+
+def _is_about_structure(finding: Finding) -> bool:
+    """Return whether a finding is about the chart's keys and types, excluding agent options in `extraConfig`."""
+    is_structural = is_about_type(finding) or finding.about in ("key", "entry")
     return is_structural and "extraConfig" not in finding.path[:-1]
 
 

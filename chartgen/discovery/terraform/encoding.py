@@ -7,7 +7,7 @@ from typing import Any
 
 from chartgen.discovery.terraform.partial_values import flatten_partial_maps
 from chartgen.discovery.terraform.text import UNKNOWN_TEXT, Location, Piece, Text
-from chartgen.discovery.terraform.value import Entry, NotKnownError, Value, make_string, make_unknown
+from chartgen.discovery.terraform.value import Entry, NotKnownError, Opaque, Value, make_string, make_unknown
 from chartgen.findings import KeyPath, Rejected, Span
 from chartgen.values import source
 
@@ -60,7 +60,8 @@ def _iter_json_pieces(value: Value) -> Iterator[Piece]:
 
 def _encode_scalar(value: Value, escaped: str = _UNPRINTABLE) -> Piece:
     if value.reason:
-        return Piece(UNKNOWN_TEXT, value.location, value.reason)
+        is_word = isinstance(value.data, Opaque) and value.data.is_word
+        return Piece(UNKNOWN_TEXT, value.location, value.reason, is_word=is_word)
     text = json.dumps(value.data.string if isinstance(value.data, Text) else value.data, ensure_ascii=False)
     return Piece(re.sub(escaped, lambda match: f"\\u{ord(match[0]):04x}", text), value.location)
 

@@ -11,7 +11,7 @@ from chartgen.discovery.deployment import Discovery
 from chartgen.discovery.repository import Repository, get_directory
 from chartgen.discovery.terraform.releases import ARGUMENTS, TerraformRelease, build_direct_deployment
 from chartgen.discovery.terraform.text import Location, RedactedTextFile
-from chartgen.discovery.terraform.value import Value, make_object, make_string, make_unknown
+from chartgen.discovery.terraform.value import Value, make_object, make_sensitive, make_string, make_unknown
 from chartgen.values import tree
 
 # deep enough for the items of `set_list[0].value`
@@ -69,7 +69,7 @@ def _convert_plan_value(label: str, data: Any, unknown: Any, sensitive: Any, dep
     if data is None:
         return Value(None, location)
     if sensitive is True:
-        return make_unknown("the value is sensitive", location)
+        return make_sensitive(str(data), location)
     return make_string(str(data), _make_location(label, str(data)))
 
 

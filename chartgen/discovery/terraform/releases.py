@@ -3,6 +3,7 @@
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
+from functools import partial
 
 from chartgen.discovery import charts
 from chartgen.discovery.charts import ChartIdentity
@@ -11,6 +12,7 @@ from chartgen.discovery.local_charts import can_contain_consul, find_chart_uses
 from chartgen.discovery.repository import Repository
 from chartgen.discovery.terraform.partial_values import get_possible_value, mark_as_possible
 from chartgen.discovery.terraform.set_layers import SENSITIVE_ARGUMENTS, SET_ARGUMENTS, build_set_layer
+from chartgen.discovery.terraform.stand_ins import build_layer_with_stand_ins
 from chartgen.discovery.terraform.text import Location, Text
 from chartgen.discovery.terraform.value import Opaque, Value, redact_value
 from chartgen.discovery.terraform.values_layers import build_values_layer
@@ -125,8 +127,11 @@ def _build_layers(repository: Repository, release: TerraformRelease) -> tuple[La
         for item in release.get_items(argument)
     ]
     return (
-        *(build_values_layer(repository, item) for item in release.get_items("values")),
-        *(build_set_layer(argument, item) for argument, item in assignments),
+        *(
+            build_layer_with_stand_ins(partial(build_values_layer, repository), item)
+            for item in release.get_items("values")
+        ),
+        *(build_layer_with_stand_ins(partial(build_set_layer, argument), item) for argument, item in assignments),
     )
 
 

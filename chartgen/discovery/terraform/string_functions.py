@@ -130,7 +130,8 @@ def _concatenate_texts(texts: Iterator[Text], location: Location) -> Value:
 
 def _trim_patterns(value: Value, *, prefix: str = "", suffix: str = "") -> Value:
     """Remove the regular expression `prefix` from the start of a string, and `suffix` from its end."""
-    text = value.as_text()
+    # what remains of a sensitive word may be a number
+    text = Text(tuple(piece._replace(is_word=False) for piece in value.as_text().pieces))
     start = match.end() if (match := re.match(prefix, text.string)) else 0
     end = match.start() if (match := re.compile(suffix + r"\Z").search(text.string, start)) else len(text.string)
     return Value(text.slice(start, end), value.location)

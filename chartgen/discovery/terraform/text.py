@@ -62,6 +62,8 @@ class Piece(NamedTuple):
     reason: str = ""
     # the branches that must all be taken for the piece to be present
     guards: frozenset[Guard] = frozenset()
+    # whether the unknown text is a sensitive word; see `Opaque.is_word`
+    is_word: bool = False
 
     def slice(self, start: int, end: int) -> "Piece":
         """Return a substring of the piece. Narrow its location only if the text appears verbatim in the file."""

@@ -14,6 +14,7 @@ MAX_DEPTH = 40
 _ITEM_SIZE = 100
 
 _NUMBER = re.compile(r"-?[0-9]{1,30}(\.[0-9]+)?([eE][-+]?[0-9]{1,2})?")
+_WORD = re.compile(r"(?!(?:y|yes|n|no|true|false|on|off|null)$)[a-z][\w./+=-]*", re.IGNORECASE)
 
 
 @dataclass(frozen=True)
@@ -31,6 +32,8 @@ class Opaque:
     entries: "tuple[Entry, ...]" = ()
     # for one of these items or entries that may be absent: its value if it is present
     possible: "Value | None" = None
+    # whether it is a sensitive string that YAML, Helm's --set and Terraform's conversions all keep as a string
+    is_word: bool = False
 
 
 class Entry(NamedTuple):
@@ -102,7 +105,7 @@ class Value:
         if isinstance(self.data, Text):
             return self.data
         if isinstance(self.data, Opaque) and not self.is_error:
-            return Text((Piece(UNKNOWN_TEXT, self.location, self.reason),))
+            return Text((Piece(UNKNOWN_TEXT, self.location, self.reason, is_word=self.data.is_word),))
         if isinstance(self.data, bool | int | float):
             return Text.from_string(json.dumps(self.data), self.location)
         raise self.make_error("a string")
@@ -216,4 +219,11 @@ def redact_value(value: Value) -> Value:
     if not isinstance(value.data, Opaque) or '"' in value.location.text:
         for document, start, end in (value.location, *(piece.location for piece in pieces)):
             document.secrets.add((start, end))
-    return make_unknown("the value is sensitive", value.location)
+    if isinstance(value.data, Opaque) and value.data.is_word:
+        return value
+    return make_sensitive("" if value.reason else value.as_string(), value.location)
+
+
+def make_sensitive(text: str, location: Location) -> Value:
+    """Return the unknown value that replaces a sensitive scalar with this text."""
+    return Value(Opaque("the value is sensitive", is_word=bool(_WORD.fullmatch(text))), location)
