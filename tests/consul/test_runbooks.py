@@ -3,16 +3,17 @@
 The chart's Jobs are simulated by `tests.consul.jobs`, and the service mesh does not run.
 """
 
+import os
 import re
-import sys
+import signal
 from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 
+from tests.consul.kubectl import find_process
 from tests.consul.shell import KV, SERVER, TOKEN, Shell, open_shell
 from tests.support.consul_cluster import Cluster
-from tests.support.paths import ROOT
 
 CLASS = """\
 apiVersion: storage.k8s.io/v1
@@ -82,9 +83,7 @@ def test_resize_storage_keeps_all_voters(secure: Shell) -> None:
 
 def test_replace_server_restores_three_members(secure: Shell) -> None:
     # a server that fails without leaving the cluster
-    secure.run(
-        f"kill -STOP $(PYTHONPATH={ROOT} {sys.executable} -c 'from tests.consul.kubectl import *; print(process_of(\"main-consul-server-2\"))')"
-    )
+    os.kill(find_process("main-consul-server-2"), signal.SIGSTOP)
     *_, last = secure.follow("replace-server")
     assert last.count("alive") == 3
 
