@@ -130,8 +130,10 @@ def test_enable_tls_keeps_all_voters(plain: Shell) -> None:
 
 
 def test_enable_acls_keeps_all_voters(plain: Shell) -> None:
-    # the step for the mesh needs an injector that runs, as in `test_mesh`
+    # The step for the mesh needs a running injector. Remove it first, because a runbook never deletes CRDs.
     plain.run("echo 'connectInject: {enabled: false}' >> values.yaml")
+    plain.run("chartgen build -f values.yaml --version 0.1.0 --output-dir without-mesh")
+    plain.run("helm upgrade main without-mesh/consul-0.1.0.tgz --namespace mesh --wait")
     *_, last = plain.follow("enable-acls")
     assert count_voters(last) == 3
     refused = plain.run(f"{SERVER} consul kv get colour || true")
