@@ -5,6 +5,7 @@
 #   options     globs over dotted agent options, or over a control plane component's flags and environment variables
 #   advice      the row of `_consul_changes.yaml` to report. Without it, a rolling update is enough or the option has its own check
 #   covered_by  the subjects (`about`) of other advice that already explains the change
+#   enabled_by  like `covered_by`, but only for an option that is added or removed. A new value needs its own steps
 #
 # The last rule matches every agent option, so an option that is not listed here is never assumed to be safe.
 
@@ -88,17 +89,19 @@ rules:
 
 - components: [server, acl-init]
   options: [acl.tokens.initial_management, vault.bootstrap-token-config.hcl, -bootstrap-token-secret-*]
-  covered_by: [ACLs]
+  enabled_by: [ACLs]
   advice: bootstrap-token
 
 - components: [server]
   options: [acl.enable_token_replication, acl.tokens.replication, vault.replication-token-config.hcl]
-  covered_by: [ACLs, primary datacenter]
+  covered_by: [primary datacenter]
+  enabled_by: [ACLs]
   advice: acl-replication
 
 - components: [server]
   options: [volumes.consul-server-cert, vault.servercert.crt, tls.*.cert_file, tls.*.key_file]
-  covered_by: [TLS, certificate authority]
+  covered_by: [certificate authority]
+  enabled_by: [TLS]
   advice: server-certificate
 
 - components: *agents
@@ -107,8 +110,12 @@ rules:
   advice: auto-encrypt
 
 - components: *agents
-  options: [ports.*]
+  options: [ports.grpc, ports.grpc_tls, ports.http, ports.https]
   covered_by: [TLS]
+  advice: ports
+
+- components: *agents
+  options: [ports.*]
   advice: ports
 
 - components: *agents
@@ -136,7 +143,8 @@ rules:
 
 - components: [injector, acl-init]
   options: [-acl-auth-method, -acl-binding-rule-selector, -auth-method-*, -create-auth-methods, CONSUL_LOGIN_AUTH_METHOD]
-  covered_by: [ACLs, datacenter, primary datacenter]
+  covered_by: [datacenter, primary datacenter]
+  enabled_by: [ACLs]
   advice: workload-login
 
 - components: [injector]

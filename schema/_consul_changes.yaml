@@ -642,7 +642,7 @@ advice:
     - Check that programs that call a client agent over HTTPS trust both the agent CA and the mesh CA.
     source: "Consul: Agent configuration reference, “auto_encrypt”"
 
-  ports:
+  ports: &ports
     consequence: restarts
     label: *operator
     about: agent ports
@@ -650,6 +650,12 @@ advice:
     steps:
     - Before the upgrade, switch programs, probes and Services to ports that stay open, and update firewalls and NetworkPolicies.
     source: "Consul: Required ports"
+
+  ports-opened:
+    <<: *ports
+    reason: the agents will open ports that are closed now ($options)
+    steps:
+    - Before the upgrade, check that firewalls and NetworkPolicies let only the intended clients reach these ports.
 
   addresses:
     consequence: restarts
@@ -753,13 +759,21 @@ advice:
     - Before the upgrade, check that the volumes exist, and that they do not change the gossip key, TLS, ACLs, ports or datacenter.
     source: "Consul on Kubernetes: Helm chart reference, “extraVolumes”"
 
-  unverified:
+  unverified: &unverified
     consequence: restarts
     label: needs review
     about: other changes
     reason: "These changes are not known to be safe to apply unattended and to roll back: $parts"
-    steps: [Review each change (`diff` shows the fields with -v) and supervise the upgrade.]
+    steps: [&review Review each change (`diff` shows the fields with -v) and supervise the upgrade.]
     source: &versions "chartgen: Publishing, “Versions”"
+
+  unverified-with-dns:
+    <<: *unverified
+    steps:
+    - *review
+    - >-
+      If the cluster's DNS (such as CoreDNS) forwards Consul's domain to the removed DNS Service, those lookups will fail. Forward
+      them to the ClusterIP of the Service that replaces it, if there is one, right after the upgrade.
 
   unverified-storage:
     consequence: loses-data

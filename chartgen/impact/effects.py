@@ -67,20 +67,25 @@ def predict_impacts(changes: Sequence[Change]) -> tuple[Impact, ...]:
 def advise_on_upgrade(changes: Sequence[Change]) -> tuple[Advice, ...]:
     """Return advice on how the changes affect Consul.
 
-    Changes that are not known to be safe are reported too, unless other advice already requires an operator.
+    Changes that are not known to be safe are reported too. If other advice already requires an operator, only removed
+    Services are, because a procedure such as enabling TLS changes many objects. The HTML report lists them all.
     """
     if _is_first_installation(changes):
         return consul.advise_on_consul_changes(changes)
     applied = [change for change in changes if _is_applied_by_helm(change)]
     advice = (*consul.advise_on_consul_changes(changes), *unverified.advise_on_storage_and_load_balancers(applied))
-    # a procedure such as enabling TLS changes many fields, and already requires an operator
+    accepted = select_accepted_changes(predict_impacts(changes))
     if any(item.consequence != "nothing" and not item.is_rollback_only for item in advice):
-        return advice
-    accepted = [impact.change for impact in predict_impacts(changes) if impact.consequence not in HARMFUL_CONSEQUENCES]
-    return (
-        *advice,
-        *unverified.advise_on_unverified_changes([change for change in accepted if _is_applied_by_helm(change)]),
-    )
+        accepted = [change for change in accepted if change.what == "removed" and change.kind == "Service"]
+    return (*advice, *unverified.advise_on_unverified_changes(accepted))
+
+
+def select_accepted_changes(impacts: Sequence[Impact]) -> list[Change]:
+    """Return the changes that Helm applies to a running release and that are not known to be harmful."""
+    if _is_first_installation([impact.change for impact in impacts]):
+        return []
+    changes = (impact.change for impact in impacts if impact.consequence not in HARMFUL_CONSEQUENCES)
+    return [change for change in changes if _is_applied_by_helm(change)]
 
 
 def _is_applied_by_helm(change: Change) -> bool:

@@ -42,7 +42,7 @@ def check_gossip_change(old: Servers, new: Servers) -> Iterator[Advice]:
     if is_key_hidden and not old.is_single_agent_cluster:
         yield _create_unknown_advice("gossip-encryption")
     else:
-        yield from _check_encryption("gossip-encryption", old, new, _read_gossip_encryption)
+        yield from _check_encryption("gossip-encryption", old, new, read_gossip_encryption)
     old_key, new_key = (side.agents[0].gossip_key for side in (old, new))
     if old_key and new_key and old_key != new_key:
         yield create_advice("gossip-key", old)
@@ -50,7 +50,7 @@ def check_gossip_change(old: Servers, new: Servers) -> Iterator[Advice]:
 
 def check_tls_change(old: Servers, new: Servers) -> Iterator[Advice]:
     """Report a change of the TLS level or of the CA."""
-    yield from _check_encryption("tls", old, new, _read_tls_encryption)
+    yield from _check_encryption("tls", old, new, read_tls_encryption)
     if old.ca_source and new.ca_source and old.ca_source != new.ca_source:
         yield create_advice("certificate-authority", old)
 
@@ -79,7 +79,7 @@ def _create_unknown_advice(name: str) -> Advice:
     return replace(create_advice("options-in-volume", feature=about), about=about)
 
 
-def _read_gossip_encryption(agents: AgentGroup, _: Servers) -> EncryptionMode:
+def read_gossip_encryption(agents: AgentGroup, _: AgentGroup) -> EncryptionMode:
     """Return the agents' gossip encryption mode, from their key and their `encrypt_verify_*` options."""
     has_key = bool(agents.gossip_key)
     encrypts, rejects_plain = (
@@ -89,13 +89,13 @@ def _read_gossip_encryption(agents: AgentGroup, _: Servers) -> EncryptionMode:
     return EncryptionMode(has_key, encrypts, rejects_plain)
 
 
-def _read_tls_encryption(agents: AgentGroup, servers: Servers) -> EncryptionMode:
+def read_tls_encryption(agents: AgentGroup, servers: AgentGroup) -> EncryptionMode:
     """Return the agents' TLS mode for RPC, from their CA and their `verify_*` options."""
     has_ca = bool(agents.rpc_tls.get("ca_file") or get_map(agents.configuration, "auto_encrypt"))
-    encrypts = has_ca and bool(agents.rpc_tls.get("verify_outgoing"))
+    # `verify_server_hostname` implies `verify_outgoing`
+    encrypts = has_ca and bool(agents.rpc_tls.get("verify_outgoing") or agents.rpc_tls.get("verify_server_hostname"))
     # only servers accept RPC connections, so a client agent that uses TLS is as strict as they are
-    incoming = servers.agents[0].rpc_tls
-    is_strict = has_ca and bool(incoming.get("verify_incoming") or incoming.get("verify_incoming_rpc"))
+    is_strict = has_ca and bool(servers.rpc_tls.get("verify_incoming"))
     return EncryptionMode(has_ca, encrypts, is_strict and (encrypts or agents.role == "server"))
 
 
@@ -114,16 +114,20 @@ def _has_default_deny(servers: Servers) -> bool:
 
 
 def _check_encryption(
-    name: str, old: Servers, new: Servers, read: Callable[[AgentGroup, Servers], EncryptionMode]
+    name: str, old: Servers, new: Servers, read: Callable[[AgentGroup, AgentGroup], EncryptionMode]
 ) -> Iterator[Advice]:
     """Report a changed encryption level, or new server and client modes that are incompatible with each other.
 
-    `name` is the migration in `schema/_consul_changes.yaml`, and `read` returns the mode of a group of agents.
+    `name` is the migration in `schema/_consul_changes.yaml`, and `read` returns the mode of agents with given servers.
     """
-    before, after = ([read(agents, side) for agents in side.agents] for side in (old, new))
+    before, after = ([read(agents, side.agents[0]) for agents in side.agents] for side in (old, new))
     if {*before} == {*after}:
         return
-    if any(agents.loaded_volumes and not read(agents, side).decrypts for side in (old, new) for agents in side.agents):
+    if any(
+        agents.loaded_volumes and not read(agents, side.agents[0]).decrypts
+        for side in (old, new)
+        for agents in side.agents
+    ):
         yield _create_unknown_advice(name)
         return
     migration = _Migration(name, old, new)

@@ -14,6 +14,7 @@ from chartgen.impact.servers import Objects, Servers
 from chartgen.impact.steps import Advice
 
 _GOSSIP_PORT = "ports.serf_lan"
+_CLOSED_PORT = -1
 _Components = Mapping[str, FlatOptions]
 
 
@@ -25,28 +26,34 @@ def check_option_changes(
     `reported` holds the subjects of earlier advice. An option is skipped if that advice already covers it.
     """
     before, after = read_component_options(old), read_component_options(new)
+    if "client" in before and "client" not in after:
+        yield create_advice("clients-removed")
     if "server" in after and "server" not in before and before:
         yield create_advice("servers-added")
         return
-    if "client" in before and "client" not in after:
-        yield create_advice("clients-removed")
     if running is not None and "server" in after:
         yield from _check_mesh_disabled(before, after, running)
         yield from _check_gossip_port(before["server"], after["server"], running)
-    rules = {
-        f"{role} {option}": _find_option_rule(role, option) for role, option in _iter_changed_options(before, after)
-    }
+    rules = {key: _find_option_rule(*key) for key in _iter_changed_options(before, after)}
     subjects = set(reported)
     for name in dict.fromkeys(rule["advice"] for rule in _list_option_rules() if "advice" in rule):
         options = [
-            option
-            for option, rule in rules.items()
-            if rule.get("advice") == name and subjects.isdisjoint(rule.get("covered_by", ()))
+            (role, option)
+            for (role, option), rule in rules.items()
+            if rule.get("advice") == name
+            and subjects.isdisjoint(_list_covering_subjects(rule, before[role].get(option), after[role].get(option)))
         ]
         if options:
-            advice = create_advice(name, running, options=", ".join(options))
+            only_opens = name == "ports" and all(before[role].get(option) == _CLOSED_PORT for role, option in options)
+            names = ", ".join(map(" ".join, options))
+            advice = create_advice("ports-opened" if only_opens else name, running, options=names)
             subjects.add(advice.about)
             yield advice
+
+
+def _list_covering_subjects(rule: Mapping[str, Any], old: Any, new: Any) -> list[str]:
+    """Return the subjects of the advice that explains why an option changes from `old` to `new`."""
+    return [*rule.get("covered_by", ()), *(rule.get("enabled_by", ()) if old is None or new is None else ())]
 
 
 def _iter_changed_options(before: _Components, after: _Components) -> Iterator[tuple[str, str]]:

@@ -47,7 +47,9 @@ class AgentGroup(NamedTuple):
     def rpc_tls(self) -> Mapping[str, Any]:
         """The TLS options for RPC between agents. Before Consul 1.12, they were outside `tls`."""
         tls = get_map(self.configuration, "tls")
-        return {**self.configuration, **get_map(tls, "defaults"), **get_map(tls, "internal_rpc")}
+        older = self.configuration.get("verify_incoming_rpc")
+        incoming = {} if older is None else {"verify_incoming": older}
+        return {**self.configuration, **get_map(tls, "defaults"), **incoming, **get_map(tls, "internal_rpc")}
 
 
 class Servers(NamedTuple):

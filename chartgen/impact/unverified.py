@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from chartgen.impact.accessors import list_maps
+from chartgen.impact.accessors import get_component, list_maps
 from chartgen.impact.advice_table import create_advice
 from chartgen.impact.normalize import normalize_object
 from chartgen.impact.object_diff import Change
@@ -39,8 +39,16 @@ def advise_on_storage_and_load_balancers(changes: Sequence[Change]) -> Iterator[
 
 def advise_on_unverified_changes(changes: Sequence[Change]) -> Iterator[Advice]:
     """Report the objects and fields that are not known to be safe to change."""
-    if parts := [part for change in changes for part in list_unverified_changes(change)]:
-        yield create_advice("unverified", parts=_join_truncated(parts))
+    # the list is truncated, and a removed Service matters most
+    ordered = sorted(changes, key=lambda change: (change.what != "removed", change.kind != "Service"))
+    if parts := [part for change in ordered for part in list_unverified_changes(change)]:
+        has_dns_change = any(map(_loses_dns_address, changes))
+        yield create_advice("unverified-with-dns" if has_dns_change else "unverified", parts=_join_truncated(parts))
+
+
+def _loses_dns_address(change: Change) -> bool:
+    """Return whether a change deletes a Service that the cluster's DNS may forward to."""
+    return change.what == "removed" and change.kind == "Service" and get_component(change.old) in ("dns", "dns-proxy")
 
 
 def _join_truncated(parts: Sequence[str]) -> str:

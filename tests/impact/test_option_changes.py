@@ -36,6 +36,8 @@ FILES = {
     "read-replica.yaml": configure(read_replica=True),
     "mutual-tls.yaml": configure(tls={"https": {"verify_incoming": True}}),
     "tuning.yaml": configure(performance={"raft_multiplier": 1}, telemetry={"metrics_prefix": "mesh"}),
+    "dns-port.yaml": configure(ports={"dns": -1}),
+    "allow.yaml": configure(acl={"default_policy": "allow"}),
     "volume.yaml": {"server": {"extraVolumes": [{"type": "secret", "name": "more", "load": True}]}},
 }
 
@@ -87,7 +89,11 @@ def test_change_that_breaks_the_cluster_fails_the_gate(tmp_path: Path, old: str,
         ("", "connectInject.aclBindingRuleSelector=serviceaccount.name!=a", "ACL login"),
         ("", "connectInject.default=true", "mesh membership"),
         ("", "connectInject.k8sDenyNamespaces[0]=shop", "mesh membership"),
-        ("", "connectInject.transparentProxy.defaultEnabled=false", "transparent proxy"),
+        (
+            "dns.enabled=true",
+            "dns.enabled=true,connectInject.transparentProxy.defaultEnabled=false",
+            "transparent proxy",
+        ),
         (
             VAULT,
             f"{VAULT},{VAULT_CA}.address=https://v,{VAULT_CA}.rootPKIPath=r,{VAULT_CA}.intermediatePKIPath=i",
@@ -143,7 +149,7 @@ def test_second_installation_goes_to_another_kubernetes_cluster(tmp_path: Path, 
 
 
 def test_renaming_servers_keeps_the_bootstrap_token_before_the_restore(tmp_path: Path) -> None:
-    (advice,) = compare(tmp_path, "", "global.name=mesh")[1]["consul"]
+    advice = compare(tmp_path, "", "global.name=mesh")[1]["consul"][0]
     steps = " ".join(advice["steps"])
     assert steps.index("global.acls.bootstrapToken") < steps.index("snapshot restore") < steps.index("log in again")
 
@@ -160,3 +166,18 @@ def test_procedure_stays_on_the_running_consul_version(tmp_path: Path) -> None:
     assert run_chartgen("build", "-f", "values.yaml", "--consul=2.0", cwd=tmp_path).returncode == 0
     states = ("charts/consul-0.1.0.tgz", "values.yaml,server.storageClass=fast")
     assert "1. Stay on Consul 2.0" in run_chartgen("diff", *states, "--consul=2.1", cwd=tmp_path).stdout
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "subject", "text"),
+    [
+        # without transparent proxy, the DNS Service is disabled by default
+        ("", "connectInject.transparentProxy.defaultEnabled=false", "other changes", "CoreDNS"),
+        ("global.tls.verify=false", "dns-port.yaml", "agent ports", "ports.dns"),
+        (f"allow.yaml,{TOKEN}=a", f"{TOKEN}=b", "ACL bootstrap token", "copy the existing bootstrap token"),
+        ("", f"global.tls.httpsOnly=false,{GOSSIP}", "agent ports", "will open ports that are closed now"),
+    ],
+)
+def test_advice_is_kept_next_to_another_procedure(tmp_path: Path, old: str, new: str, subject: str, text: str) -> None:
+    advice = {item["about"]: json.dumps(item) for item in compare(tmp_path, old, new, "--lenient")[1]["consul"]}
+    assert len(advice) > 1 and text in advice[subject]
