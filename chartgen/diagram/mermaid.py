@@ -2,7 +2,8 @@
 
 from collections.abc import Iterable, Iterator
 
-from chartgen.diagram.scene import DATA_PLANE_FRAME, Arrow, Scene, build_scene
+from chartgen.diagram.flows import DATA_PLANE_FRAME
+from chartgen.diagram.scene import Arrow, Scene, build_scene
 from chartgen.network.model import KUBERNETES_API, SERVERS, Topology
 from chartgen.values.user_text import replace_nonprintable
 

@@ -6,7 +6,8 @@ Each arrow starts at a row in its source box that names the target and the ports
 from collections import defaultdict
 from collections.abc import Sequence
 
-from chartgen.diagram.scene import DATA_PLANE_FRAME, DATA_PLANE_TITLE, Arrow, Scene
+from chartgen.diagram.flows import DATA_PLANE_FRAME
+from chartgen.diagram.scene import DATA_PLANE_TITLE, Arrow, Scene
 from chartgen.diagram.shapes import (
     CLUSTER_TITLE,
     LINE_HEIGHT,

@@ -2,17 +2,17 @@
 
 import textwrap
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import takewhile
 from typing import Literal, NamedTuple
 
-from chartgen.network.model import DATA_PLANE, SERVERS, Component, Connection, Topology
+from chartgen.diagram.flows import DATA_PLANE_FRAME, select_drawn_flows
+from chartgen.network.model import DATA_PLANE, OPTIONAL, Component, Flow, Topology, collect_drawn_keys
 
 Status = Literal["", "added", "removed", "changed"]
-# the key of the frame around all proxies; an arrow from the frame stands for an arrow from each box in it
-DATA_PLANE_FRAME = "data-plane"
 DATA_PLANE_TITLE = "Data plane"
-_LINE_STYLES = {"none": "plaintext", "unknown": "unknown"}
+_SIGNS = {"added": "+ ", "removed": "− "}
+_LINE_STYLES = {"none": "plaintext", "unknown": "unknown", OPTIONAL: "unknown"}
 
 
 class Detail(NamedTuple):
@@ -76,91 +76,38 @@ class Scene(NamedTuple):
 
 def build_scene(new: Topology, old: Topology | None = None) -> Scene:
     """Return the scene for a topology, marking the changes from `old` if it is given."""
-    components, arrows = _select_drawn_parts(new)
-    old_components, old_arrows = (components, arrows) if old is None else _select_drawn_parts(old)
-    boxes = {
-        key: _compare_components(components.get(key), old_components.get(key)) for key in components | old_components
-    }
-    return Scene(boxes, [*_compare_arrows(arrows, old_arrows)])
+    old = old or new
+    keys = collect_drawn_keys(new, old)
+    after, before = select_drawn_flows((new, old), keys)
+    boxes = {}
+    for key in (key for key in {**new.components, **old.components} if key in keys):
+        notes = _compare_notes(after.notes.get(key, {}), before.notes.get(key, {}))
+        boxes[key] = _compare_components(new.components.get(key), old.components.get(key), [*notes])
+    return Scene(boxes, _merge_opposite_arrows(_compare_arrows(after.arrows, before.arrows)))
 
 
-def _select_drawn_parts(topology: Topology) -> tuple[dict[str, Component], list[Arrow]]:
-    """Return the components and arrows to draw. Connections that would clutter the diagram become details."""
-    components = {key: component for key, component in topology.components.items() if component.is_drawn}
-    connections = [connection for connection in topology.connections if components.keys() >= set(connection[:2])]
-    drawn = []
-    for connection in connections:
-        source, target = components[connection.source], components[connection.target]
-        ports = ", ".join(_list_dialed_ports(connection))
-        if source == target:
-            owner, text = source, f"{'gossip' if connection.is_gossip else 'pod to pod'}: {ports}"
-        elif not connection.is_common or SERVERS in connection[:2]:
-            drawn.append(connection)
-            continue
-        elif connection.purpose.startswith("Metrics"):
-            owner, text = target, f"scraped on {ports}"
-        else:
-            owner, text = source, f"calls {target.title} {ports}".rstrip()
-        components[owner.key] = owner._replace(details={**owner.details, text: text})
-    connected = {key for connection in drawn for key in connection[:2]}
-    for connection in connections:
-        # Prometheus and Vault keep one arrow even if the release has no servers
-        if connection.is_common and not connected.issuperset(connection[:2]):
-            drawn.append(connection)
-            connected.update(connection[:2])
-    arrows = [_build_arrow(connection) for connection in _bundle_data_plane(topology, _merge_tls_variants(drawn))]
-    return components, _merge_opposite_arrows(arrows)
-
-
-def _merge_tls_variants(connections: Sequence[Connection]) -> list[Connection]:
-    """Merge connections that differ only in their host or in TLS and mTLS, because their arrows look the same."""
-    merged: dict[tuple[object, ...], Connection] = {}
-    for connection in connections:
-        empty = connection._replace(uses=(), address=None, encryption=connection.encryption.replace("mTLS", "TLS"))
-        key = empty, connection.is_gossip, bool(connection.ports)
-        merged[key] = empty._replace(uses=merged.get(key, empty).uses + connection.uses)
-    return [*merged.values()]
-
-
-def _list_dialed_ports(connection: Connection) -> tuple[str, ...]:
+def _list_dialed_ports(flows: Sequence[Flow]) -> tuple[str, ...]:
     """Return each port number once. Gossip normally uses TCP and UDP, so a gossip port with only one names it."""
     protocols: dict[str, set[str]] = defaultdict(set)
-    for port in connection.ports:
+    for port in sorted((flow.port for flow in flows if flow.port), key=lambda port: port.number or 0):
         protocols[str(port.number or "auto")].add(port.protocol)
     return tuple(
-        f"{number}/{min(names)}" if connection.is_gossip and len(names) == 1 else number
+        f"{number}/{min(names)}" if flows[0].is_gossip and len(names) == 1 else number
         for number, names in protocols.items()
     )
 
 
-def _build_arrow(connection: Connection) -> Arrow:
-    caption = connection.via or ("gossip" if connection.is_gossip else "")
-    style = _LINE_STYLES.get(connection.encryption, "encrypted")
-    return Arrow(connection.source, connection.target, _list_dialed_ports(connection), style, caption)
+def _get_line_style(flow: Flow) -> str:
+    return _LINE_STYLES.get(flow.encryption, "encrypted")
 
 
-def _bundle_data_plane(topology: Topology, connections: Sequence[Connection]) -> Iterator[Connection]:
-    """Yield the connections, with the ports that every proxy dials moved to one connection from the frame."""
-    members = {key for key, component in topology.components.items() if component.role in DATA_PLANE}
-    groups: dict[tuple[str, str], list[Connection]] = defaultdict(list)
-    for connection in connections:
-        if connection.source in members and connection.target not in members and connection.ports:
-            groups[connection.target, connection.encryption].append(connection)
-        else:
-            yield connection
-    for group in groups.values():
-        is_shared = len(members) > 1 and {connection.source for connection in group} == members
-        shared = {port for port in group[0].ports if is_shared and all(port in other.ports for other in group)}
-        if shared:
-            yield group[0]._replace(
-                source=DATA_PLANE_FRAME, uses=tuple(use for use in group[0].uses if use[0] in shared)
-            )
-        for connection in group:
-            if remaining := tuple(use for use in connection.uses if use[0] not in shared):
-                yield connection._replace(uses=remaining)
+def _build_arrow(flows: Sequence[Flow]) -> Arrow:
+    first = flows[0]
+    caption = first.via or ("gossip" if first.is_gossip else "")
+    return Arrow(first.source, first.target, _list_dialed_ports(flows), _get_line_style(first), caption)
 
 
-def _merge_opposite_arrows(arrows: Sequence[Arrow]) -> list[Arrow]:
+def _merge_opposite_arrows(arrows: Iterable[Arrow]) -> list[Arrow]:
     """Merge arrows that look alike, and replace two that differ only in direction with a two-way arrow."""
     merged: dict[Arrow, bool] = {}
     for arrow in arrows:
@@ -172,19 +119,21 @@ def _merge_opposite_arrows(arrows: Sequence[Arrow]) -> list[Arrow]:
     return [arrow._replace(is_two_way=is_two_way) for arrow, is_two_way in merged.items()]
 
 
-def _compare_components(new: Component | None, old: Component | None) -> Box:
+def _compare_components(new: Component | None, old: Component | None, notes: Sequence[Detail]) -> Box:
     """Return the box for a component that exists in at least one topology."""
     if new is None or old is None:
         component = new or old
         assert component is not None
-        return Box(component, tuple(map(Detail, component.details.values())), "added" if new else "removed")
+        texts = (*component.details.values(), *(note.text for note in notes))
+        return Box(component, tuple(map(Detail, texts)), "added" if new else "removed")
     details = [Detail(f"was: {old.title}", "changed")] if old.title != new.title else []
     for subject in {**new.details, **old.details}:
         before, after = old.details.get(subject), new.details.get(subject)
         if before is None or after is None:
-            details.append(Detail(f"+ {after}", "added") if after else Detail(f"− {before}", "removed"))
+            details.append(Detail(after, "added") if after else Detail(str(before), "removed"))
         else:
             details.append(Detail(after) if before == after else Detail(format_change(before, after), "changed"))
+    details = [detail._replace(text=_SIGNS.get(detail.status, "") + detail.text) for detail in (*details, *notes)]
     if new.will_restart:
         details.append(Detail("pods restart", "changed"))
     return Box(new, tuple(details), "changed" if any(detail.status for detail in details) else "")
@@ -203,30 +152,55 @@ def _count_equal_words(one: Sequence[str], other: Sequence[str]) -> int:
     return sum(1 for _ in takewhile(lambda pair: pair[0] == pair[1], zip(one, other, strict=False)))
 
 
-def _compare_arrows(new: Sequence[Arrow], old: Sequence[Arrow]) -> Iterator[Arrow]:
-    """Yield the arrows of both topologies with their status. An arrow with other ports or encryption is changed."""
-    kept = set(new) & set(old)
-    unmatched = [arrow for arrow in old if arrow not in kept]
-    for arrow in new:
-        if arrow in kept:
-            yield arrow
-            continue
-        previous = next(
-            (other for other in unmatched if (other[:2], other.caption) == (arrow[:2], arrow.caption)), None
-        )
-        if previous is None:
+def _compare_notes(new: Mapping[str, Sequence[Flow]], old: Mapping[str, Sequence[Flow]]) -> Iterator[Detail]:
+    """Yield the notes of a box in both topologies with their status."""
+    for label in {**new, **old}:
+        after, before = new.get(label, ()), old.get(label, ())
+        text, old_text = (f"{label} {', '.join(_list_dialed_ports(flows))}".rstrip() for flows in (after, before))
+        if not after or not before:
+            yield Detail(text, "added") if after else Detail(old_text, "removed")
+        elif set(after) == set(before):
+            yield Detail(text)
+        else:
+            yield Detail(f"{text} ({_describe_previous_flows(before, after)})", "changed")
+
+
+def _group_by_arrow(flows: Iterable[Flow]) -> dict[tuple[object, ...], list[Flow]]:
+    """Group the flows that share an arrow. They may differ in their port, in their host, and in TLS and mTLS."""
+    groups: dict[tuple[object, ...], list[Flow]] = {}
+    for flow in flows:
+        groups.setdefault((*flow[:4], _get_line_style(flow), flow.port is None), []).append(flow)
+    return groups
+
+
+def _compare_arrows(new: Iterable[Flow], old: Iterable[Flow]) -> Iterator[Arrow]:
+    """Yield the arrows of both topologies with their status. An arrow is changed if any of its flows differs."""
+    after, before = _group_by_arrow(new), _group_by_arrow(old)
+    unmatched = [key for key in before if key not in after]
+    for key, flows in after.items():
+        # an arrow with another line style is the same arrow if its ends and caption are the same
+        old_key = key if key in before else next((other for other in unmatched if other[:4] == key[:4]), None)
+        if old_key in unmatched:
+            unmatched.remove(old_key)
+        arrow = _build_arrow(flows)
+        if old_key is None:
             yield arrow._replace(status="added", history="added")
-            continue
-        unmatched.remove(previous)
-        yield arrow._replace(status="changed", history=_describe_previous_arrow(previous, arrow))
-    yield from (arrow._replace(status="removed", history="removed") for arrow in unmatched)
+        elif set(before[old_key]) == set(flows):
+            yield arrow
+        else:
+            yield arrow._replace(status="changed", history=_describe_previous_flows(before[old_key], flows))
+    yield from (_build_arrow(before[key])._replace(status="removed", history="removed") for key in unmatched)
 
 
-def _describe_previous_arrow(old: Arrow, new: Arrow) -> str:
-    """Describe the old ports and encryption of an arrow as far as they differ, such as "was plaintext 8500, 8502"."""
-    parts = [old.style] if old.style != new.style else []
-    if old.ports != new.ports:
-        parts.append(", ".join(old.ports) or "their ports")
-    if old.is_two_way != new.is_two_way:
-        parts.append("two-way" if old.is_two_way else "one-way")
-    return f"was {' '.join(parts)}"
+def _describe_previous_flows(old: Sequence[Flow], new: Sequence[Flow]) -> str:
+    """Describe the old encryption and ports as far as they differ, such as "was plaintext 8500, 8502"."""
+    parts = []
+    if {*map(_get_line_style, old)} != {*map(_get_line_style, new)}:
+        parts.append(" or ".join(sorted({*map(_get_line_style, old)})))
+    elif {flow.encryption for flow in old} != {flow.encryption for flow in new}:
+        parts.append(" or ".join(sorted({flow.encryption for flow in old})))
+    if _list_dialed_ports(old) != _list_dialed_ports(new):
+        parts.append(", ".join(_list_dialed_ports(old)) or "their ports")
+    if parts:
+        return f"was {' '.join(parts)}"
+    return "other host" if {flow.address for flow in old} != {flow.address for flow in new} else "changed; see table"

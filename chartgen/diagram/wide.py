@@ -4,8 +4,9 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
 
 from chartgen.diagram.bands import Band, Row, arrange_bands
+from chartgen.diagram.flows import DATA_PLANE_FRAME
 from chartgen.diagram.routing import GRID, LABEL_LINE_HEIGHT, Router
-from chartgen.diagram.scene import DATA_PLANE_FRAME, DATA_PLANE_TITLE, Arrow, Scene
+from chartgen.diagram.scene import DATA_PLANE_TITLE, Arrow, Scene
 from chartgen.diagram.shapes import (
     CLUSTER_TITLE,
     LINE_HEIGHT,

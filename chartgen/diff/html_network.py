@@ -1,28 +1,39 @@
-"""Prepare the parts of the HTML report that describe the network: connections, open ports and exposure changes."""
+"""Prepare the parts of the HTML report that describe the network: its connections and open ports."""
 
 from collections.abc import Iterator
-from typing import TypeAlias
 
+from chartgen.diff.html_exposure import find_node_route, group_exposed_ports
 from chartgen.network.builder import API_PORT
-from chartgen.network.exposure import NODE_ROUTES, WAN_ADDRESS
-from chartgen.network.model import KUBERNETES_API, SERVERS, Connection, OpenPort, Port, Topology, format_ports
+from chartgen.network.exposure import WAN_ADDRESS
+from chartgen.network.model import (
+    KUBERNETES_API,
+    OPTIONAL,
+    SERVERS,
+    Connection,
+    OpenPort,
+    Port,
+    Topology,
+    collect_drawn_keys,
+    format_ports,
+)
 
 _OUTSIDE_THE_CHART = "set outside the chart"
 _AGENTS = {SERVERS, "client"}
-_ExposedPorts: TypeAlias = dict[tuple[str, str], list[Port]]
+_ENCRYPTION_TEXTS = {"unknown": _OUTSIDE_THE_CHART, OPTIONAL: "up to the sender; plaintext is accepted"}
 
 
 def group_connection_rows(new: Topology, old: Topology | None) -> dict[bool, list[tuple[str, tuple[str, ...]]]]:
     """Return the status and cells of each connection, by whether it crosses the cluster boundary."""
     groups: dict[bool, list[tuple[str, tuple[str, ...]]]] = {True: [], False: []}
-    for status, topology, connection in _compare_connections(new, old or new):
+    drawn = collect_drawn_keys(new, old or new)
+    for status, topology, connection in compare_connections(new, old or new):
         source, target = topology.components[connection.source], topology.components[connection.target]
         cells = (
             source.full_title,
             target.full_title + _describe_route(topology, connection),
             _describe_ports(connection),
             _format_encryption(connection.encryption),
-            connection.purpose + ("" if source.is_drawn and target.is_drawn else " (not in the diagram)"),
+            connection.purpose + ("" if drawn.issuperset(connection[:2]) else " (not in the diagram)"),
         )
         # the cluster's own API server can be dialed at a public address
         is_public = connection.target == KUBERNETES_API and connection.address and not connection.address.is_in_cluster
@@ -51,13 +62,22 @@ def _describe_route(topology: Topology, connection: Connection) -> str:
     source, target = topology.components[connection.source], topology.components[connection.target]
     is_incoming = source.location == "outside" and target.is_installed
     if not is_incoming and not {source.key, target.key} <= _AGENTS:
-        return ""
+        return _describe_watched_route(topology, connection) if target.key == SERVERS else ""
     # agents and peers dial the address that an agent advertises, which is never that of a Service
-    exposed = _group_exposed_ports(topology)
-    for way in NODE_ROUTES:
-        if set(connection.ports) <= set(exposed.get((target.key, way), ())):
-            return f" (via {way})"
+    if way := find_node_route(group_exposed_ports(topology), target.key, connection.ports):
+        return f" (via {way})"
     return " (via pod addresses, which must be routable)" if is_incoming else ""
+
+
+def _describe_watched_route(topology: Topology, connection: Connection) -> str:
+    """Return a note if the source learns the servers' node addresses, as every client of their gRPC port does."""
+    host_ports = group_exposed_ports(topology).get((SERVERS, "host port"), ())
+    numbers = ", ".join(str(port.number) for port in connection.ports if port in host_ports)
+    if not numbers or not any(
+        other[:2] == connection[:2] and "gRPC" in other.purpose for other in topology.connections
+    ):
+        return ""
+    return f" (may dial {numbers} via host port, at the node IP that a server advertises)"
 
 
 def list_open_port_rows(topology: Topology) -> list[tuple[str, ...]]:
@@ -78,79 +98,12 @@ def list_open_port_rows(topology: Topology) -> list[tuple[str, ...]]:
     ]
 
 
-def describe_exposure_changes(new: Topology, old: Topology | None) -> Iterator[str]:
-    """Yield a sentence for each group of ports that an upgrade opens or closes to traffic from outside the cluster."""
-    if old is None:
-        return
-    before, after = _group_exposed_ports(old), _group_exposed_ports(new)
-    for (key, via), ports in after.items():
-        if opened := [port for port in ports if not _is_exposed(before, key, via, port)]:
-            title, numbers = new.components[key].full_title, ", ".join(format_ports(opened))
-            if via == WAN_ADDRESS:
-                yield f"Exposure: {title} will announce {numbers} as its WAN port. Make sure that this port reaches it."
-            else:
-                note = _describe_plaintext(new, key, via, opened)
-                yield f"Exposure: {title} will be reachable from outside the cluster on {via} {numbers}.{note}"
-    for (key, via), ports in before.items():
-        closed = [port for port in ports if not _is_exposed(after, key, via, port)]
-        if via == "NodePort":
-            closed = [port for port in closed if not _keeps_node_port(after, key, port)]
-        if closed and via != WAN_ADDRESS:
-            yield (
-                f"Exposure: {old.components[key].full_title} will no longer be reachable on {via} "
-                f"{', '.join(format_ports(closed))}. Clients that use this address will lose their connections."
-            )
-
-
-def _describe_plaintext(topology: Topology, key: str, via: str, ports: list[Port]) -> str:
-    """Return a sentence that names the unencrypted ports among a component's exposed ports, or ""."""
-    plaintext = {
-        port
-        for connection in topology.connections
-        if (connection.target, connection.via, connection.encryption) == (key, via, "none")
-        for port in connection.ports
-    }
-    texts = format_ports(port for port in ports if port in plaintext)
-    return f" Traffic to {', '.join(texts)} is not encrypted." if texts else ""
-
-
-def _is_exposed(exposed: _ExposedPorts, key: str, via: str, port: Port) -> bool:
-    """Return whether a component is reachable at the address that `via` and `port` describe."""
-    ways = NODE_ROUTES if via in NODE_ROUTES else (via,)
-    known = {_identify_exposed_port(other) for way in ways for other in exposed.get((key, way), ())}
-    return _identify_exposed_port(port) in known
-
-
-def _keeps_node_port(exposed: _ExposedPorts, key: str, port: Port) -> bool:
-    """Return whether a node port stays open because its Service becomes a LoadBalancer that specifies no other one."""
-    balanced, specified = (
-        {(other.target or other.number, other.protocol) for other in exposed.get((key, via), ())}
-        for via in ("LoadBalancer", "NodePort")
-    )
-    return (port.target or port.number, port.protocol) in balanced - specified
-
-
-def _group_exposed_ports(topology: Topology) -> _ExposedPorts:
-    """Return the ports that are reachable from outside the cluster, by component and by how they are exposed."""
-    groups: _ExposedPorts = {}
-    for connection in topology.connections:
-        if connection.via and connection.ports:
-            groups.setdefault((connection.target, connection.via), []).extend(connection.ports)
-    return groups
-
-
-def _identify_exposed_port(port: Port) -> Port:
-    """Return a port as outside clients see it. Only the container port identifies an unassigned node port."""
-    return port._replace(target=None) if port.number else port
-
-
-def _compare_connections(new: Topology, old: Topology) -> Iterator[tuple[str, Topology, Connection]]:
+def compare_connections(new: Topology, old: Topology) -> Iterator[tuple[str, Topology, Connection]]:
     """Split the connections into unchanged, added and removed ports. Yield each part with its status and topology."""
     for topology, other, status in ((new, old, "added"), (old, new, "removed")):
-        shared = {(known._replace(uses=()), port) for known in other.connections for port, _ in known.uses}
+        shared = {flow for known in other.connections for flow in known.flows}
         for connection in topology.connections:
-            route = connection._replace(uses=())
-            kept = tuple(use for use in connection.uses if (route, use[0]) in shared)
+            kept = tuple(use for use, flow in zip(connection.uses, connection.flows, strict=True) if flow in shared)
             if kept and status == "added":
                 yield "", topology, connection._replace(uses=kept)
             if changed := tuple(use for use in connection.uses if use not in kept):
@@ -158,4 +111,4 @@ def _compare_connections(new: Topology, old: Topology) -> Iterator[tuple[str, To
 
 
 def _format_encryption(encryption: str) -> str:
-    return _OUTSIDE_THE_CHART if encryption == "unknown" else encryption
+    return _ENCRYPTION_TEXTS.get(encryption, encryption)

@@ -12,7 +12,7 @@ from chartgen.chart.requirements import Requirements, derive_requirements
 from chartgen.chart.requirements import text as requirements_text
 from chartgen.chart.requirements.commands import format_create_command
 from chartgen.diagram.svg import render_svg
-from chartgen.diff import html_network, html_secrets, html_upgrade, html_vault
+from chartgen.diff import html_exposure, html_network, html_secrets, html_upgrade, html_vault
 from chartgen.diff.difference import UpgradeDiff
 from chartgen.diff.html_upgrade import Procedure, Verdict
 from chartgen.diff.state import ReleaseState
@@ -54,9 +54,9 @@ def render_html_report(
         title=new.name if old is None else f"{old.name} → {new.name}",
         version=consul_versions.get_current_version().version,
         datacenter=datacenter,
-        verdict=_add_highlights(verdict, [*html_network.describe_exposure_changes(topology, old_topology), *warnings]),
+        verdict=_add_highlights(verdict, [*html_exposure.describe_exposure_changes(topology, old_topology), *warnings]),
         procedures=[
-            *html_vault.iter_procedures(vault_rows, old),
+            *html_vault.iter_procedures(new, old),
             *_iter_secret_procedures(requirements, new, old),
             *html_secrets.iter_procedures(mentions, old_mentions, requirements),
             *html_upgrade.iter_procedures(difference),
@@ -167,7 +167,7 @@ def _iter_workload_rows(requirements: Requirements) -> Iterator[Row]:
             name, pods, requests, ports, constraints = requirements_text.list_workload_cells(workload)
             if workload.spec.get("hostNetwork"):
                 ports = f"all listeners (host network); reserves {ports or 'none'}"
-            yield name, pods, requests, ports, constraints
+            yield name, pods, requests if any(workload.requests) else "none", ports, constraints
 
 
 def _iter_secret_rows(requirements: Requirements, mentions: Sequence[html_secrets.SecretMention]) -> Iterator[Row]:

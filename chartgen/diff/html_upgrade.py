@@ -4,10 +4,12 @@ from collections.abc import Iterator, Sequence
 from typing import Literal, NamedTuple
 
 from chartgen.diff.difference import CONSEQUENCE_LABELS, UpgradeDiff, format_causes, group_version_steps, summarize_diff
+from chartgen.impact import unverified
 from chartgen.impact.accessors import is_hook
 from chartgen.impact.consequences import HARMFUL_CONSEQUENCES, Effect, sort_by_severity
-from chartgen.impact.effects import Impact
-from chartgen.impact.steps import Step
+from chartgen.impact.effects import Impact, select_accepted_changes
+from chartgen.impact.safe_changes import list_unverified_changes
+from chartgen.impact.steps import Advice, Step
 from chartgen.network.builder import WORKLOAD_KINDS
 
 _RBAC_KINDS = (
@@ -49,10 +51,29 @@ def _list_impacts(difference: UpgradeDiff) -> list[Impact]:
     return sort_by_severity(difference.select_visible_impacts(spelling=False))
 
 
+def _list_advice(difference: UpgradeDiff) -> list[Advice]:
+    """Return the advice, followed by all changes that need a review, which `diff` omits next to other procedures."""
+    advice = [item for item in sort_by_severity(difference.advice) if item.about != unverified.SUBJECT]
+    changes = select_accepted_changes(difference.impacts) if difference.advice else []
+    return [*advice, *unverified.advise_on_unverified_changes(changes)]
+
+
+def _describe_review(difference: UpgradeDiff, advice: Advice) -> str:
+    """Return the reason of the advice on unverified changes with a line for each object, instead of the first few."""
+    lines = [
+        f"`{change.title}` {', '.join(part.removeprefix(change.title).strip() for part in parts)}"
+        for change in select_accepted_changes(difference.impacts)
+        if (parts := list_unverified_changes(change))
+    ]
+    has_others = any(item.steps and item.about != advice.about for item in difference.advice)
+    note = " Other steps on this page may already cover some of them." if has_others else ""
+    return "\n".join((f"These changes are not known to be safe to apply unattended and to roll back.{note}", *lines))
+
+
 def _list_workarounds(impact: Impact) -> list[Effect]:
-    """Return one harmful effect for each distinct workaround."""
-    harmful = (effect for effect in impact.effects if effect.workaround and effect.consequence in HARMFUL_CONSEQUENCES)
-    return [*{effect.workaround_with_commands: effect for effect in harmful}.values()]
+    """Return one effect that is harmful or needs an operator for each distinct workaround."""
+    risks = (effect for effect in impact.effects if effect.needs_operator or effect.consequence in HARMFUL_CONSEQUENCES)
+    return [*{effect.workaround_with_commands: effect for effect in risks if effect.workaround}.values()]
 
 
 def _capitalize(text: str) -> str:
@@ -64,8 +85,8 @@ def build_verdict(difference: UpgradeDiff) -> Verdict:
     result, *notes = summarize_diff(difference)
     highlights = [
         f"{_capitalize(advice.about)}: {advice.reason}"
-        for advice in sort_by_severity(difference.advice)
-        if advice.consequence in HARMFUL_CONSEQUENCES or not (advice.steps or advice.consul_version)
+        for advice in _list_advice(difference)
+        if advice.consequence in HARMFUL_CONSEQUENCES or not advice.consul_version
     ]
     highlights += [
         f"`{impact.change.title}`: {impact.sentence}"
@@ -98,8 +119,10 @@ def iter_procedures(difference: UpgradeDiff | None) -> Iterator[Procedure]:
         effects = [effect for effect in _list_workarounds(impact) if effect.commands]
         if steps := [Step(f"{_capitalize(effect.workaround)}:", effect.commands) for effect in effects]:
             yield Procedure(f"Workaround for {impact.change.title}", "", steps)
-    for advice in sort_by_severity(difference.advice):
-        if advice.steps and not advice.consul_version:
+    for advice in _list_advice(difference):
+        if advice.about == unverified.SUBJECT:
+            yield Procedure(_capitalize(advice.about), _describe_review(difference, advice), advice.steps)
+        elif advice.steps and not advice.consul_version:
             yield Procedure(_capitalize(advice.about), _capitalize(advice.reason), advice.steps)
     for title, version_steps in group_version_steps(difference.advice):
         yield Procedure(_capitalize(title), "", version_steps)

@@ -64,7 +64,7 @@ def _connect_lan_pool(builder: TopologyBuilder) -> None:
             if key == SERVERS:
                 # the servers of one datacenter also join each other's WAN pool
                 purpose = "WAN gossip, at the port that the servers announce (8302 by default)"
-                builder.connect(key, target, [], builder.get_gossip_encryption(key), purpose)
+                builder.connect(key, target, [], builder.encryption.classify_gossip(key, target), purpose)
                 builder.connect_to_listeners(target, key, "serfwan-*")
 
 
@@ -73,7 +73,8 @@ def _connect_own_servers(builder: TopologyBuilder, key: str, address: Address) -
     if address.port and builder.workloads[SERVERS].find_listener(address.port, "UDP") is None:
         target = builder.add_component_at("closed-join", "Closed join port", address._replace(is_in_cluster=True))
         purpose = "Join attempts, which fail because the servers use another port"
-        builder.connect_to_address(key, target, address, purpose, encryption=builder.get_gossip_encryption(key))
+        encryption = builder.encryption.classify_gossip(key, target)
+        builder.connect_to_address(key, target, address, purpose, encryption=encryption)
         return False
     if key != SERVERS:
         builder.connect_to_listeners(key, SERVERS, "server")
@@ -117,13 +118,9 @@ def list_option_strings(builder: TopologyBuilder, key: str, option: str) -> list
 def _connect_foreign_servers(builder: TopologyBuilder, key: str, target: str, address: Address, pool: str) -> None:
     """Connect an agent to servers outside the release. Gossip flows both ways, and so does RPC between servers."""
     # the servers announce their RPC port through gossip, so the objects do not contain it
-    purpose, encryption = (
-        "RPC, at the port that the servers announce (8300 by default)",
-        builder.get_tls_encryption(key),
-    )
-    builder.connect(key, target, [], encryption, purpose)
-    builder.connect_to_address(
-        key, target, address, pool, encryption=builder.get_gossip_encryption(key), protocols=("TCP", "UDP")
-    )
+    purpose = "RPC, at the port that the servers announce (8300 by default)"
+    builder.connect(key, target, [], builder.encryption.classify_rpc(key, target), purpose)
+    encryption = builder.encryption.classify_gossip(key, target)
+    builder.connect_to_address(key, target, address, pool, encryption=encryption, protocols=("TCP", "UDP"))
     builder.connect_to_listeners(target, key, "serfwan-*" if pool == "WAN gossip" else "serflan-*")
     builder.connect_to_listeners(target, key, "server")

@@ -8,6 +8,7 @@ from typing import Any
 from chartgen.impact.servers import AgentGroup, iter_config_files, read_agent_group
 from chartgen.kubernetes.accessors import get_map
 from chartgen.network.addresses import Address, parse_port
+from chartgen.network.encryption import AgentEncryption
 from chartgen.network.model import EXTERNAL_SERVERS, KUBERNETES_API, SERVERS, Component, Connection, Location, Port
 from chartgen.network.workloads import Listener, Workload
 
@@ -46,6 +47,7 @@ class TopologyBuilder:
             if key in (SERVERS, "client"):
                 self.agents[key] = read_agent_group(key, data, objects)
                 self.config_files[key] = [options for _, options in iter_config_files(workload.pod, objects)]
+        self.encryption = AgentEncryption(self.agents, self.workloads)
         # the ports and purposes of each connection, by the connection without them and by whether it is gossip
         self._uses: dict[tuple[Connection, bool], dict[tuple[Port | None, str], None]] = {}
 
@@ -202,31 +204,22 @@ class TopologyBuilder:
         """
         for listener in self.workloads[target].select_listeners(pattern):
             port = Port(parse_port(listener.number), listener.protocol)
-            protection = encryption or self.get_encryption(target, listener)
+            protection = encryption or self.get_encryption(target, listener, source)
             self.connect(source, target, [port], protection, purpose or listener.purpose)
 
-    def get_encryption(self, key: str, listener: Listener) -> str:
-        """Return how the traffic to a workload's listener is encrypted."""
-        if listener.encryption == "rpc" and self._has_mutual_rpc(key):
-            return "mTLS"
-        if listener.encryption in ("agent", "rpc"):
-            return self.get_tls_encryption(key)
-        return self.get_gossip_encryption(key) if listener.encryption == "gossip" else listener.encryption
-
-    def _has_mutual_rpc(self, key: str) -> bool:
-        """Return whether an agent requires a client certificate for RPC."""
-        return self.get_tls_encryption(key) == "TLS" and bool(self.agents[key].rpc_tls.get("verify_incoming"))
-
-    def get_tls_encryption(self, key: str) -> str:
-        """Return "TLS" if an agent has TLS enabled, and "none" otherwise."""
-        return "TLS" if self.workloads[key].select_listeners("https") else "none"
-
-    def get_gossip_encryption(self, key: str) -> str:
-        """Return how an agent's gossip is encrypted."""
-        agent = self.agents.get(key)
-        if agent is not None and agent.gossip_key:
-            return "gossip key"
-        return "unknown" if agent is None or agent.loaded_volumes else "none"
+    def get_encryption(self, key: str, listener: Listener, source: str = "") -> str:
+        """Return how the traffic to a workload's listener is encrypted. The default source is outside the release."""
+        if listener.encryption == "rpc":
+            return self.encryption.classify_rpc(source, key)
+        if listener.encryption == "gossip":
+            return self.encryption.classify_gossip(source, key)
+        if listener.encryption != "agent":
+            return listener.encryption
+        # extraConfig can make it the plaintext gRPC port; the flags of client agents override that
+        is_plaintext = (
+            key == SERVERS and get_map(self.agents[key].configuration, "ports").get("grpc") == listener.number
+        )
+        return "TLS" if self.workloads[key].select_listeners("https") and not is_plaintext else "none"
 
     def list_connections(self) -> list[Connection]:
         """Return the connections found so far, grouped by source."""

@@ -31,10 +31,13 @@ def _list_pods(builder: TopologyBuilder) -> list[tuple[str, Workload]]:
 def connect_to_configured_servers(builder: TopologyBuilder, key: str, workload: Workload) -> None:
     """Connect a component to the servers that a workload's environment and flags specify."""
     environment = workload.environment
+    skips_watch = environment.get("CONSUL_SKIP_SERVER_WATCH") == "true" or workload.get_flag("server-watch-disabled")
 
     def connect(host: str, port: object, purpose: str, *, has_tls: bool) -> None:
         address = parse_address(host)._replace(port=parse_port(port))
         target = builder.resolve_servers(address)
+        if purpose == "gRPC" and target != SERVERS and not skips_watch:
+            purpose = "gRPC (may also dial the addresses that the servers advertise)"
         builder.connect_to_discovery(key, address)
         builder.connect_to_address(key, target, address, purpose, encryption="TLS" if has_tls else "none")
 
@@ -112,7 +115,7 @@ def connect_to_vault(builder: TopologyBuilder) -> None:
             vault = builder.add_component(
                 "vault", "Vault", "outside", agent="secrets: address set by the Vault Agent injector"
             )
-            purpose = "Secrets, from the injector's Vault address, which may be inside or outside the cluster"
+            purpose = "Secrets, from the address that the Vault Agent injector sets, which may be inside or outside the cluster"
             builder.connect(key, vault, [], "unknown", purpose, is_common=True)
         builder.add_component(KUBERNETES_API, "Kubernetes API server")
         purpose = "Verifies Vault logins, if Vault uses the Kubernetes auth method"

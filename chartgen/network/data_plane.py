@@ -83,7 +83,8 @@ def _connect_mesh_gateway(builder: TopologyBuilder, injector: Workload | None) -
     if is_federated:
         builder.connect("mesh-gateway", REMOTE, [], "mTLS", "WAN federation")
         builder.connect_to_listeners(SERVERS, "mesh-gateway", "gateway", "WAN federation")
-        builder.connect_to_listeners("mesh-gateway", SERVERS, "server", "WAN federation")
+        # federation through gateways uses mTLS regardless of the `verify_*` options
+        builder.connect_to_listeners("mesh-gateway", SERVERS, "server", "WAN federation", encryption="mTLS")
         _connect_primary_gateways(builder)
     if builder.has_peering:
         _connect_peering(builder)

@@ -7,6 +7,7 @@ from chartgen.impact.accessors import get_component, list_maps
 from chartgen.kubernetes.accessors import get_map
 from chartgen.network.addresses import parse_address, parse_port
 from chartgen.network.builder import TopologyBuilder
+from chartgen.network.ingress_ports import IngressPort, has_tls_annotation, list_ingress_ports
 from chartgen.network.model import GATEWAY_PEERING, REMOTE, SERVERS, Component, Port, build_port
 from chartgen.network.workloads import Listener
 
@@ -25,6 +26,7 @@ _CALLERS = {
 NODE_ROUTES = ("host port", "host network")
 # the way to a port that the mesh gateway announces, but that the chart does not open
 WAN_ADDRESS = "WAN address"
+INGRESS = "Ingress"
 
 
 def connect_entry_points(builder: TopologyBuilder) -> None:
@@ -32,7 +34,7 @@ def connect_entry_points(builder: TopologyBuilder) -> None:
     for service in builder.services.values():
         _connect_service(builder, service)
     for ingress in builder.select_objects("Ingress"):
-        _connect_ingress(builder, get_map(ingress, "spec"))
+        _connect_ingress(builder, ingress)
     for key, workload in builder.workloads.items():
         via = "host network" if workload.pod.get("hostNetwork") else "host port"
         for listener in builder.list_open_listeners(key):
@@ -70,11 +72,11 @@ def _connect_entry(
             connection[:2] == ("client", SERVERS) and connection.is_gossip for connection in builder.list_connections()
         )
         for member in builder.agents if has_one_pool else [key]:
-            builder.connect(member, caller, [], builder.get_gossip_encryption(member), listener.purpose)
+            builder.connect(member, caller, [], builder.encryption.classify_gossip(member, caller), listener.purpose)
     elif listener.name.startswith("serfwan"):
-        builder.connect(key, caller, [], encryption, listener.purpose)
+        builder.connect(key, caller, [], builder.encryption.classify_gossip(key, caller), listener.purpose)
     elif listener.name == "server":
-        builder.connect(key, caller, [], encryption, "RPC, if other servers join")
+        builder.connect(key, caller, [], builder.encryption.classify_rpc(key, caller), "RPC, if other servers join")
 
 
 def _add_caller(builder: TopologyBuilder, key: str) -> str:
@@ -124,7 +126,10 @@ def _connect_service(builder: TopologyBuilder, service: Mapping[str, Any]) -> No
         elif builder.components[key].role in ("ingress-gateway", "dns-proxy") and not entries:
             builder.add_details(key, service=f"{service_type} · port {numbers}")
         for via, number in entries:
-            _connect_entry(builder, service_key or key, key, listener, number, via)
+            may_add_tls = via == "LoadBalancer" and has_tls_annotation(service)
+            is_unknown = may_add_tls and listener.encryption == "none" and listener.protocol == "TCP"
+            entry = listener._replace(encryption="unknown") if is_unknown else listener
+            _connect_entry(builder, service_key or key, key, entry, number, via)
 
 
 def _iter_service_entries(spec: Mapping[str, Any], port: Mapping[str, Any]) -> Iterator[tuple[str, object]]:
@@ -138,16 +143,12 @@ def _iter_service_entries(spec: Mapping[str, Any], port: Mapping[str, Any]) -> I
         yield "external IP", port.get("port")
 
 
-def _connect_ingress(builder: TopologyBuilder, spec: Mapping[str, Any]) -> None:
-    """Add the connections through an Ingress, whose controller is assumed to listen on the standard ports."""
+def _connect_ingress(builder: TopologyBuilder, ingress: Mapping[str, Any]) -> None:
+    """Add the connections through an Ingress."""
+    spec = get_map(ingress, "spec")
     default_rule = {"http": {"paths": [{"backend": spec.get("defaultBackend")}]}}
     for rule in (*list_maps(spec, "rules"), default_rule):
         host = rule.get("host")
-        patterns = (host, f"*.{str(host).partition('.')[2]}")
-        has_tls = any(
-            not entry.get("hosts") or any(pattern in entry["hosts"] for pattern in patterns)
-            for entry in list_maps(spec, "tls")
-        )
         for path in list_maps(rule, "http", "paths"):
             backend = get_map(get_map(path, "backend"), "service")
             service, wanted = builder.services.get(str(backend.get("name")), {}), get_map(backend, "port")
@@ -155,12 +156,21 @@ def _connect_ingress(builder: TopologyBuilder, spec: Mapping[str, Any]) -> None:
                 if (wanted.get("number") or wanted.get("name")) not in (port.get("port"), port.get("name")):
                     continue
                 target = get_service_key(service) or key
-                caller = _add_caller(builder, target)
-                builder.add_details(caller, **{f"host {host}": str(host or "")})
-                ports = [build_port(443 if has_tls else 80, "TCP", listener.number)]
-                purpose = f"{listener.purpose}, as far as the Ingress controller, if it uses the standard port"
-                builder.connect(caller, target, ports, "TLS" if has_tls else "none", purpose, via="Ingress")
+                for entry in list_ingress_ports(ingress, host):
+                    _connect_ingress_port(builder, target, listener, entry, str(host or ""))
                 _connect_ingress_backend(builder, target, key, listener, port.get("port"))
+
+
+def _connect_ingress_port(
+    builder: TopologyBuilder, target: str, listener: Listener, entry: IngressPort, host: str
+) -> None:
+    """Add the connection from outside to a port of the Ingress controller, which forwards to `target`."""
+    caller = _add_caller(builder, target)
+    builder.add_details(caller, **{f"host {host}": host}, ingress="Ingress port assumed" if entry.is_assumed else "")
+    port = build_port(entry.number, "TCP", None if entry.is_redirect else listener.number)
+    condition = ", if it uses the standard port" if entry.is_assumed else ""
+    purpose = "Redirect to HTTPS" if entry.is_redirect else f"{listener.purpose}, as far as the Ingress controller"
+    builder.connect(caller, target, [port], "TLS" if entry.has_tls else "none", purpose + condition, via=INGRESS)
 
 
 def _connect_ingress_backend(

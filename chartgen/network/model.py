@@ -11,6 +11,8 @@ Location = Literal["cluster", "node", "outside"]
 SERVERS, EXTERNAL_SERVERS, KUBERNETES_API, MESH, REMOTE = "server", "external-servers", "kubernetes", "mesh", "remote"
 # the purpose of the connections that the user's Mesh resource enables
 GATEWAY_PEERING = "Peering (with peerThroughMeshGateways)"
+# the encryption of traffic from outside the release to a port that accepts both encrypted and plaintext traffic
+OPTIONAL = "optional"
 # the roles of the components that run Envoy
 DATA_PLANE = (
     "api-gateway", "ingress-gateway", "mesh-gateway", MESH, "terminating-gateway", "consul-telemetry-collector",
@@ -52,6 +54,18 @@ class Port(NamedTuple):
     target: int | None = None
 
 
+class Flow(NamedTuple):
+    """One port of a connection. The diagram and the table both show a change as added and removed flows."""
+
+    source: str
+    target: str
+    via: str
+    is_gossip: bool
+    encryption: str
+    address: Address | None
+    port: Port | None
+
+
 class Connection(NamedTuple):
     """Traffic that one component initiates to another."""
 
@@ -59,7 +73,7 @@ class Connection(NamedTuple):
     target: str
     # each port with its purpose; the port is None if it is configured outside the chart
     uses: tuple[tuple[Port | None, str], ...]
-    # "TLS", "mTLS", "gossip key", "none", or "unknown" if it is configured outside the chart
+    # "TLS", "mTLS", "gossip key", "none", `OPTIONAL`, or "unknown" if it is configured outside the chart
     encryption: str
     # how the traffic enters the cluster, such as "LoadBalancer"; or ""
     via: str = ""
@@ -83,6 +97,12 @@ class Connection(NamedTuple):
     def is_gossip(self) -> bool:
         return "gossip" in self.purpose
 
+    @property
+    def flows(self) -> list[Flow]:
+        """The flow of each entry in `uses`."""
+        route = (self.source, self.target, self.via, self.is_gossip, self.encryption, self.address)
+        return [Flow(*route, port) for port, _ in self.uses]
+
 
 class OpenPort(NamedTuple):
     """A container port or Service port that no connection uses."""
@@ -103,6 +123,11 @@ class Topology(NamedTuple):
     components: Mapping[str, Component]
     connections: tuple[Connection, ...]
     open_ports: tuple[OpenPort, ...] = ()
+
+
+def collect_drawn_keys(*topologies: Topology) -> set[str]:
+    """Return the keys of the components in a diagram. A change shows those that either of its states would show."""
+    return {key for topology in topologies for key, component in topology.components.items() if component.is_drawn}
 
 
 def format_ports(ports: Iterable[Port]) -> list[str]:

@@ -29,6 +29,9 @@ def derive_topology(objects: Sequence[Mapping[str, Any]], restarted: Collection[
         builder.add_details(key, size=_describe_size(workload, autoscaler, "server" if key == SERVERS else "pod"))
     if SERVERS in builder.workloads:
         builder.add_details(SERVERS, **_describe_servers(builder, builder.workloads[SERVERS]))
+    for key in builder.agents:
+        address = "advertises the node IP" if _advertises_node(builder.workloads[key]) else ""
+        builder.add_details(key, **builder.encryption.describe_exceptions(key), address=address)
     control_plane.connect_to_servers(builder)
     agents.connect_agents(builder)
     data_plane.connect_proxies(builder)
@@ -52,6 +55,16 @@ def _add_workload(builder: TopologyBuilder, key: str, workload: Workload, *, wil
     )
 
 
+def _advertises_node(agent: Workload) -> bool:
+    """Return whether an agent tells others to reach it at the address of its node."""
+    return any(
+        get_map(get_map(variable, "valueFrom"), "fieldRef").get("fieldPath") == "status.hostIP"
+        for container in agent.containers
+        for variable in list_maps(container, "env")
+        if variable.get("name") == "ADVERTISE_IP"
+    )
+
+
 def _describe_size(workload: Workload, autoscaler: Mapping[str, Any] | None, noun: str) -> str:
     """Describe how many pods a workload runs, such as "3 servers", "2–5 pods" or "one per node"."""
     if workload.kind == "DaemonSet":
@@ -70,12 +83,11 @@ def _describe_servers(builder: TopologyBuilder, servers: Workload) -> dict[str, 
     image = image_name.parse_image_reference(str(images[0])) if images else None
     claims = list_maps(servers.spec, "volumeClaimTemplates")
     storage = get_map(get_map(get_map(claims[0], "spec"), "resources"), "requests").get("storage") if claims else None
-    gossip = {"gossip key": "on", "none": "off", "unknown": "unknown"}[builder.get_gossip_encryption(SERVERS)]
     return {
         "version": f"Consul {image.tag}" if image is not None and image.tag else "",
         "datacenter": f"datacenter {configuration['datacenter']}" if configuration.get("datacenter") else "",
         "storage": f"{storage} each" if storage else "",
-        "tls": f"TLS {'on' if builder.get_tls_encryption(SERVERS) == 'TLS' else 'off'}",
+        "tls": f"TLS {'on' if servers.select_listeners('https') else 'off'}",
         "acls": f"ACLs {'on' if get_map(configuration, 'acl').get('enabled') else 'off'}",
-        "gossip": f"gossip key {gossip}",
+        "gossip": f"gossip key {builder.encryption.describe_gossip_key(SERVERS)}",
     }

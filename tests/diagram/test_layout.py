@@ -5,7 +5,8 @@ from typing import Any
 
 import pytest
 
-from chartgen.diagram.scene import DATA_PLANE_FRAME, build_scene
+from chartgen.diagram.flows import DATA_PLANE_FRAME
+from chartgen.diagram.scene import build_scene
 from chartgen.network.topology import derive_topology
 from tests.support import compiled
 from tests.support.layouts import check_scene, count_crossings

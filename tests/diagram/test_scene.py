@@ -4,7 +4,8 @@ from typing import Any
 
 import pytest
 
-from chartgen.diagram.scene import DATA_PLANE_FRAME, Scene, build_scene
+from chartgen.diagram.flows import DATA_PLANE_FRAME
+from chartgen.diagram.scene import Scene, build_scene
 from chartgen.diff.html_network import group_connection_rows
 from chartgen.network.model import Connection
 from chartgen.network.topology import derive_topology

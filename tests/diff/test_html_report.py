@@ -1,8 +1,11 @@
 """HTML reports are self-contained and escape user input."""
 
+import json
 import re
 from html.parser import HTMLParser
 from pathlib import Path
+
+import yaml12
 
 from tests.support.commands import run_chartgen
 from tests.support.paths import ROOT
@@ -152,3 +155,38 @@ def test_secret_is_a_prerequisite_until_the_release_uses_it(tmp_path: Path) -> N
     values = "global: {gossipEncryption: {secretName: consul, secretKey: key}}"
     assert "Before you upgrade" in render_page(tmp_path, values, "{}")
     assert "Before you upgrade" not in render_page(tmp_path, values, values)
+
+
+def test_verdict_names_a_port_that_peers_dial_at_pod_addresses(tmp_path: Path) -> None:
+    values = "global: {tls: {enabled: true}, peering: {enabled: %s}}\nmeshGateway: {enabled: true}\n"
+    for new, old, verb in (("true", "false", "may connect"), ("false", "true", "will no longer connect")):
+        items = list_texts(render_page(tmp_path, values % new, values % old), "li")
+        assert f"Exposure: Cluster peers {verb} to Consul servers at pod addresses on 8502/TCP." in items
+
+
+def test_no_step_vanishes_when_changes_are_combined(tmp_path: Path) -> None:
+    values = (
+        "global: {enabled: false}\nexternalServers: {enabled: true, hosts: [%s]}\n"
+        "dns: {enabled: true, proxy: {enabled: %s}}\nmeshGateway: {enabled: true, replicas: %d}\n"
+    )
+    html = render_page(tmp_path, values % ("b.example.com", "true", 0), values % ("a.example.com", "false", 1))
+    verdict, steps = html.partition(">Diagram</h2>")[0].split(">Steps</h2>")
+    assert "Connection to the servers" in verdict and "Service/consul-consul-dns (removed)" in verdict
+    assert "restart the mesh workloads" in steps and "CoreDNS" in steps
+    assert "<code>Deployment/consul-consul-mesh-gateway</code> spec.replicas" in steps
+
+
+def test_vault_steps_name_the_auth_mounts(tmp_path: Path) -> None:
+    values = yaml12.parse_yaml((ROOT / "examples" / "vault.yaml").read_text())
+    ca = {
+        "address": "https://vault.example.com",
+        "rootPKIPath": "a",
+        "intermediatePKIPath": "b",
+        "authMethodPath": "ca",
+    }
+    values["global"]["secretsBackend"]["vault"] |= {
+        "agentAnnotations": "vault.hashicorp.com/auth-path: auth/dc2",
+        "connectCA": ca,
+    }
+    steps = list_texts(render_page(tmp_path, json.dumps(values)), "ol")[0]
+    assert "auth/dc2" in steps and "auth/ca (for the mesh CA)" in steps

@@ -6,7 +6,8 @@ from typing import Any
 import pytest
 
 from chartgen.diagram.scene import build_scene
-from chartgen.diff.html_network import describe_exposure_changes, group_connection_rows
+from chartgen.diff.html_exposure import describe_exposure_changes
+from chartgen.diff.html_network import group_connection_rows
 from chartgen.network.model import Topology
 from chartgen.network.topology import derive_topology
 from tests.support.layouts import check_scene

@@ -120,3 +120,18 @@ def test_shared_boxes_say_what_each_host_is_for() -> None:
     assert "mesh CA: vault.example.com" in derive_topology(vault).components["vault"].details.values()
     secondary = derive_topology(list_objects(ROOT / "examples" / "federation-secondary.yaml"))
     assert secondary.components["kubernetes"].details["address"].startswith("for ACL logins: ")
+
+
+@pytest.mark.parametrize("is_exposed", [False, True])
+def test_grpc_clients_also_dial_the_advertised_node_address(is_exposed: bool) -> None:
+    rows = list_rows({"server": {"exposeGossipAndRPCPorts": is_exposed}, "syncCatalog": {"enabled": True}})
+    sources = {row[0] for row in rows if "may dial 8500, 8502 via host port" in row[1]}
+    assert sources >= {"Injector", "Catalog sync", "Mesh workloads"} if is_exposed else not sources
+    assert "UI Service" not in sources
+
+
+@pytest.mark.parametrize("skips_watch", [False, True])
+def test_grpc_clients_also_dial_what_external_servers_advertise(skips_watch: bool) -> None:
+    servers = {"enabled": True, "hosts": ["consul.example.com"], "skipServerWatch": skips_watch}
+    rows = list_rows({"meshGateway": {"enabled": True}}, {"global": {"enabled": False}, "externalServers": servers})
+    assert {"servers advertise" in row[4] for row in rows if "gRPC" in row[4]} == {not skips_watch}

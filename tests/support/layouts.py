@@ -2,8 +2,9 @@
 
 from itertools import combinations, pairwise
 
+from chartgen.diagram.flows import DATA_PLANE_FRAME
 from chartgen.diagram.narrow import lay_out_narrow
-from chartgen.diagram.scene import DATA_PLANE_FRAME, Scene
+from chartgen.diagram.scene import Scene
 from chartgen.diagram.shapes import LINE_HEIGHT, Layout, PlacedArrow, Rect
 from chartgen.diagram.wide import lay_out_wide
 
