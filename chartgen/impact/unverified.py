@@ -40,7 +40,7 @@ def advise_on_storage_and_load_balancers(changes: Sequence[Change]) -> Iterator[
 def advise_on_unverified_changes(changes: Sequence[Change]) -> Iterator[Advice]:
     """Report the objects and fields that are not known to be safe to change."""
     # the list is truncated, and a removed Service matters most
-    ordered = sorted(changes, key=lambda change: (change.what != "removed", change.kind != "Service"))
+    ordered = sorted(changes, key=lambda change: (change.what, change.kind) != ("removed", "Service"))
     if parts := [part for change in ordered for part in list_unverified_changes(change)]:
         has_dns_change = any(map(_loses_dns_address, changes))
         yield create_advice("unverified-with-dns" if has_dns_change else "unverified", parts=_join_truncated(parts))
