@@ -151,14 +151,15 @@ def is_old_value_kept(change: Change, changed: FieldChange) -> bool:
 
 
 def _check_pvc_update(change: Change) -> Iterator[Effect]:
-    """Report changes to a PVC's spec, except for growth, a first storage class and `volumeAttributesClassName`."""
+    """Report changes to a PVC's spec, except for growth and `volumeAttributesClassName`.
+
+    A PVC that names no class has usually received the cluster's default class, so adding one is a change too.
+    """
     for changed in _select_changed_fields(change, "spec"):
         is_size = changed.path[-1] == "storage"
         old, new = parse_quantity(changed.old), parse_quantity(changed.new)
         if (
             changed.path[1:] == ("volumeAttributesClassName",)
-            # a class may be set if there was none
-            or (changed.path[-1] == "storageClassName" and changed.old is None)
             # a volume may grow if its StorageClass allows it, which only the cluster knows
             or (is_size and old is not None and new is not None and old < new)
         ):
