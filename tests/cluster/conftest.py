@@ -81,3 +81,10 @@ def clusters(tmp_path_factory: pytest.TempPathFactory) -> Iterator[_Clusters]:
 def cluster(request: pytest.FixtureRequest, clusters: _Clusters) -> Cluster:
     """Return the cluster for a pair. `clusters` owns it, because pytest may tear this fixture down between tests."""
     return clusters.of(request.param)
+
+
+@pytest.fixture(scope="module")
+def empty_cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
+    """Yield a separate cluster with the newest versions, in which no other module has left anything."""
+    with closing(_Clusters(tmp_path_factory.mktemp("helm"))) as clusters:
+        yield clusters.of(next(iter(PAIRS)))

@@ -15,15 +15,15 @@ pytestmark = pytest.mark.skipif(not shutil.which("kubectl"), reason="kubectl is 
 
 
 @pytest.fixture
-def disposable(cluster: Cluster, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> DisposableCluster:
+def disposable(empty_cluster: Cluster, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> DisposableCluster:
     """The test control plane, from a kubeconfig whose current context has no cluster."""
-    config = json.loads(Path(cluster.helm.environment["KUBECONFIG"]).read_text())
+    config = json.loads(Path(empty_cluster.helm.environment["KUBECONFIG"]).read_text())
     config["contexts"].append({"name": "production", "context": {"cluster": "missing", "user": "admin"}})
     (tmp_path / "original").write_text(json.dumps({**config, "current-context": "production"}))
-    for name, value in {**cluster.helm.environment, "KUBECONFIG": str(tmp_path / "original")}.items():
+    for name, value in {**empty_cluster.helm.environment, "KUBECONFIG": str(tmp_path / "original")}.items():
         monkeypatch.setenv(name, value)
     monkeypatch.setenv("HELM_KUBECONTEXT", "production")
-    monkeypatch.setenv("PATH", str(cluster.helm.program.parent), prepend=os.pathsep)
+    monkeypatch.setenv("PATH", str(empty_cluster.helm.program.parent), prepend=os.pathsep)
     return DisposableCluster("loopback", tmp_path)
 
 

@@ -31,7 +31,10 @@ CASES = (
 @pytest.mark.parametrize("cluster", PAIRS, indirect=True)
 @pytest.mark.parametrize("case", CASES)
 def test_in_place_upgrade_keeps_objects_and_pvcs(cluster: Cluster, case: str, tmp_path: Path) -> None:
-    official = prepare_release("2.0", load_values(case))
+    values = load_values(case)
+    # the tested Kubernetes versions do not serve this kind
+    values.get("global", {}).pop("enablePodSecurityPolicies", None)
+    official = prepare_release("2.0", values)
     chart = chartgen.compile(official.pinned_values, strict=False, consul="2.0")
     prepare_cluster(cluster.api, chart, NAMESPACE, RELEASE)
     before = list_objects(cluster.api, NAMESPACE)

@@ -76,7 +76,9 @@ def chart(cluster: Cluster, tmp_path: Path) -> Iterator[Path]:
 
 def render_objects(cluster: Cluster, chart: Path) -> dict[tuple[str, str], dict[str, Any]]:
     """Return the output of `helm template`, with all hooks, by kind and name."""
-    text = cluster.helm.run("template", "consul", str(chart), "--namespace", NAMESPACE)
+    text = cluster.helm.run(
+        "template", "consul", str(chart), "--namespace", NAMESPACE, "--kube-version", cluster.version
+    )
     return {(data["kind"], data["metadata"]["name"]): data for data in yaml12.parse_yaml(text, multi=True) if data}
 
 
@@ -154,7 +156,8 @@ def test_job_does_nothing_when_hooks_are_applied(cluster: Cluster, chart: Path, 
     assert_harmless("applied")
 
     # Helm takes the release over, and removes the marker with its own hooks.
-    cluster.helm.install("consul", chart, NAMESPACE, "--take-ownership", "--server-side=false", wait=False)
+    client_side = () if cluster.helm.version.startswith("3") else ("--server-side=false",)
+    cluster.helm.install("consul", chart, NAMESPACE, "--take-ownership", *client_side, wait=False)
     assert not api.live(marker, NAMESPACE)
     api.apply(marker, NAMESPACE)
     assert_harmless("applied-over-a-helm-release")

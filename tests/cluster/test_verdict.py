@@ -4,12 +4,14 @@ The random pairs are saved, so every run uses the same. `python -m tests.cluster
 """
 
 import json
+from collections.abc import Iterator
 
 import pytest
 
 import chartgen
 from chartgen.impact.object_diff import Change
 from tests.cluster import drawing, upgrades
+from tests.cluster.inventory import list_objects, wipe
 from tests.support import compiled
 from tests.support.cluster import PAIRS, Cluster
 from tests.support.diff_cases import CASES, read_objects
@@ -18,6 +20,14 @@ KEPT = [json.loads(line) for line in upgrades.PAIRS.read_text("utf-8").splitline
 # whether the storage class allows volume expansion
 KNOWN_TO_THE_CLUSTER = ("claim-grows",)
 EXAMPLES = [*zip(compiled.EXAMPLES, compiled.EXAMPLES[1:], strict=False)]
+
+
+@pytest.fixture(autouse=True)
+def remove_leftovers(cluster: Cluster) -> Iterator[None]:
+    """Delete the CRDs and the namespace of the cases, which would be in the way of other tests."""
+    before = list_objects(cluster.api, upgrades.NAMESPACE)
+    yield
+    wipe(cluster.api, upgrades.NAMESPACE, before)
 
 
 @pytest.mark.parametrize("cluster", PAIRS, indirect=True)
