@@ -462,6 +462,13 @@ release-failed:
   text: >-
     The last Helm operation failed, so some objects may already differ from the manifest that the upgrade is compared
     with.
+failed-revision-remains:
+  weight: harmful
+  about: cluster
+  text: >-
+    A failed or interrupted revision added objects or fields that neither the deployed revision nor the chart has. Helm
+    upgrades from the deployed revision, so it leaves such objects in the cluster, and with client-side apply also such
+    fields. Roll back before the upgrade; a later rollback does not remove them.
 release-name-unusable:
   weight: harmful
   about: cluster

@@ -3,7 +3,8 @@
 #
 #   what         the change in behavior
 #   when         a Jinja expression over `values`, `global`, `facts` and `enterprise`; omitted if the row always applies
-#   before       the steps before the upgrade, written as in `_consul_changes.yaml`. They are also shown without `what`
+#   before       the steps before the upgrade, written as in `_consul_changes.yaml`. They are also shown without `what`.
+#                `preflight` omits a step with `in_preflight`, because it has a check for it
 #   after        the steps after the upgrade
 #   rollback     the steps before a rollback to the previous version
 #   consequence  `nothing` for checks that only the cluster can answer
@@ -92,6 +93,7 @@
     before:
     - text: "Check that the cluster runs Kubernetes 1.30 to 1.35, and 1.32 or later if 2.1 is next:"
       run: [kubectl version]
+      in_preflight: true
     - text: >-
         Chart versions before 1.8.14 and all 1.9 versions include the GRPCRoute, TLSRoute and UDPRoute CRDs. Helm will
         delete these CRDs and all routes of these kinds. If you upgrade from one of these charts, keep the CRDs:
@@ -145,7 +147,9 @@
 
   - what: New pods will redirect their traffic with nftables instead of iptables.
     when: facts.connect_inject and values.connectInject.transparentProxy.defaultEnabled
-    before: ["Check that all nodes run Linux 5.2 or later, which the nftables rules require."]
+    before:
+    - text: Check that all nodes run Linux 5.2 or later, which the nftables rules require.
+      in_preflight: true
     after: ["Start a new injected pod in each node pool, and check that it becomes ready and can reach its upstreams."]
     source: D
 
@@ -264,6 +268,7 @@
     before:
     - text: "Check that the cluster runs Kubernetes 1.32 or later:"
       run: [kubectl version]
+      in_preflight: true
     source: D
 
   - what: A Mesh resource that requires TLS 1.3 enables a post-quantum key exchange, which older proxies reject.

@@ -101,7 +101,7 @@ def _format_details(result: PreflightResult, output: Output) -> str:
             details=output.verbose,
             use_color=output.is_color_enabled(),
             width=output.get_width(),
-            has_object_option=False,
+            has_diff_options=False,
         )
         lines += ("", preview.rstrip("\n"))
         if result.has_cluster_flags and result.connection and not result.difference.is_routine_upgrade:

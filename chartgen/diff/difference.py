@@ -110,14 +110,18 @@ class UpgradeDiff:
         )
 
 
-def summarize_diff(difference: UpgradeDiff, *, spelling: bool = False) -> list[str]:
-    """Return the summary lines of a diff: the overall result, followed by any notes."""
+def summarize_diff(difference: UpgradeDiff, *, spelling: bool = False, has_diff_options: bool = True) -> list[str]:
+    """Return the summary lines of a diff: the overall result, followed by any notes.
+
+    `has_diff_options` is false for other commands than `diff`, whose options the notes then do not mention.
+    """
     shown = difference.select_visible_impacts(spelling=spelling)
     has_result = shown or difference.advice
     lines = [_format_headline(difference, shown) if has_result else "No differences that affect the cluster."]
     if hidden := len(difference.impacts) - len(shown):
         verb, pronoun = ("differs", "it") if hidden == 1 else ("differ", "them")
-        lines.append(f"{format_object_count(hidden)} {verb} only in formatting; use --spelling to show {pronoun}.")
+        option = f"; use --spelling to show {pronoun}" if has_diff_options else ""
+        lines.append(f"{format_object_count(hidden)} {verb} only in formatting{option}.")
     if difference.flags:
         lines.append(f"Built with different flags: {', '.join(map(_format_flag_change, difference.flags))}.")
     if explanation := _explain_placeholders(difference):

@@ -31,7 +31,9 @@ def _serialize_advice(advice: Advice) -> dict[str, Any]:
     return {
         **{key: getattr(advice, key) for key in ("consequence", "about", "reason")},
         "steps": [str(step) for step in advice.steps],
-        "actions": [asdict(step) for step in advice.steps],
+        "actions": [
+            {key: value for key, value in asdict(step).items() if key != "is_in_preflight"} for step in advice.steps
+        ],
         "source": advice.source,
     }
 

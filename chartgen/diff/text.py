@@ -43,7 +43,7 @@ def format_diff(
     spelling: bool = False,
     use_color: bool = False,
     width: int = 120,
-    has_object_option: bool = True,
+    has_diff_options: bool = True,
 ) -> str:
     """Format the differences for a terminal, most severe first.
 
@@ -51,14 +51,14 @@ def format_diff(
     globs, of objects whose fields are always shown.
     """
     paint = make_painter(use_color)
-    result, *notes = summarize_diff(difference, spelling=spelling)
+    result, *notes = summarize_diff(difference, spelling=spelling, has_diff_options=has_diff_options)
     impacts = sort_by_severity(difference.select_visible_impacts(spelling=spelling))
     brief: list[Impact] = []
     detailed: list[Impact] = []
     for impact in impacts:
         (detailed if details or _is_object_selected(impact.change, objects) else brief).append(impact)
     if any(impact.change.what == "changed" for impact in brief):
-        alternative = ", or --object NAME to show the fields of one object" if has_object_option else ""
+        alternative = ", or --object NAME to show the fields of one object" if has_diff_options else ""
         notes.insert(0, f"Use -v to show the changed fields{alternative}.")
     blocks = [
         [paint(result, "1"), *_format_highlights(impacts, paint)],
@@ -69,7 +69,7 @@ def format_diff(
         ),
         *([] if details else _format_version_steps(difference.advice, paint)),
         [*_format_object_rows(brief, paint)],
-        *([*_format_object_details(impact, spelling, paint, width)] for impact in detailed),
+        *([*_format_object_details(impact, spelling, paint, width, has_diff_options)] for impact in detailed),
         notes,
     ]
     return "\n\n".join("\n".join(lines) for lines in blocks if lines) + "\n"
@@ -166,7 +166,9 @@ def _format_causes_comment(causes: Iterable[Cause], paint: Paint) -> str:
     return paint(f"  # {text}", "2") if text else ""
 
 
-def _format_object_details(impact: Impact, spelling: bool, paint: Paint, width: int) -> Iterator[str]:
+def _format_object_details(
+    impact: Impact, spelling: bool, paint: Paint, width: int, has_diff_options: bool
+) -> Iterator[str]:
     """Yield the detailed view of a changed object: its effects, workarounds and changed fields."""
     change = impact.change
     title = paint(f"{_SIGNS[change.what]} {change.title}", _SIGN_COLORS[change.what] + ";1")
@@ -183,7 +185,7 @@ def _format_object_details(impact: Impact, spelling: bool, paint: Paint, width: 
         fields = [str(changed.path[-1]) for changed in change.fields if changed.weight == "spelling"]
         is_checksum = all("checksum" in field for field in fields)
         subject = "the configuration checksum" if is_checksum else "the formatting"
-        yield f"    only {subject} differs; use --spelling to show the difference"
+        yield f"    only {subject} differs" + "; use --spelling to show the difference" * has_diff_options
     for changed in shown:
         suffix = _SIGNIFICANCE_NOTES[changed.weight] + _format_causes_comment(changed.causes, paint)
         if _can_show_inline(changed):

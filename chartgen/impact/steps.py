@@ -46,6 +46,8 @@ class Step:
     consul: str = ""
     # the name of the runbook that performs this step, or ""
     runbook: str = ""
+    # whether `chartgen preflight` checks this itself
+    is_in_preflight: bool = False
 
     def __str__(self) -> str:
         """Return the step as one line, for programs that read steps as strings."""
@@ -80,7 +82,8 @@ class Advice:
     @property
     def summary(self) -> str:
         """The reason and the first step, as one line without a final period."""
-        return f"{self.reason}. First step: {self.steps[0].text.rstrip('.:')}" if self.steps else self.reason
+        reason = self.reason.removesuffix(".")
+        return f"{reason}. First step: {self.steps[0].text.rstrip('.:')}" if self.steps else reason
 
 
 def parse_step(row: str | Mapping[str, Any], variables: Mapping[str, Any]) -> Step:
@@ -101,4 +104,5 @@ def parse_step(row: str | Mapping[str, Any], variables: Mapping[str, Any]) -> St
         tuple(map(substitute_variables, row.get("run", ()))),
         edits,
         runbook=row.get("runbook", ""),
+        is_in_preflight=row.get("in_preflight", False),
     )

@@ -19,6 +19,7 @@ from chartgen.kubernetes.pod_template import get_pod_spec
 # the `about` of the advice for unverified changes
 SUBJECT = "other changes"
 _MAX_LISTED_CHANGES = 6
+_CRD = "CustomResourceDefinition"
 # a server's data, and the configuration that says where it is
 _CONSUL_DIRS = ("/consul/data", "/consul/config")
 # words in a container's command, hooks or environment that can move or delete the data
@@ -41,7 +42,11 @@ def advise_on_unverified_changes(changes: Sequence[Change]) -> Iterator[Advice]:
     """Report the objects and fields that are not known to be safe to change."""
     # the list is truncated, and a removed Service matters most
     ordered = sorted(changes, key=lambda change: (change.what, change.kind) != ("removed", "Service"))
-    if parts := [part for change in ordered for part in list_unverified_changes(change)]:
+    listed = [(change, parts) for change in ordered if (parts := list_unverified_changes(change))]
+    # a new Consul version changes hundreds of fields in the schemas of CRDs
+    crds = {change.title for change, _ in listed if (change.what, change.kind) == ("changed", _CRD)}
+    counted = dict.fromkeys(crds if len(crds) > 1 else (), f"{len(crds)} CRDs (changed)")
+    if parts := [*dict.fromkeys(counted.get(change.title, part) for change, parts in listed for part in parts)]:
         has_dns_change = any(map(_loses_dns_address, changes))
         yield create_advice("unverified-with-dns" if has_dns_change else "unverified", parts=_join_truncated(parts))
 

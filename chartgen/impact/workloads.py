@@ -218,8 +218,7 @@ def _predict_scaling(change: Change, index: WorkloadIndex, autoscaler: str) -> E
     """
     old_replicas = get_map(change.old, "spec").get("replicas")
     if autoscaler and isinstance(old_replicas, int):
-        name = "autoscaled" if old_replicas < 2 else "autoscaled-from-one"
-        return create_effect(name, change, _REPLICAS, autoscaler=autoscaler, count=old_replicas)
+        return predict_autoscaler_takeover(change, autoscaler, old_replicas)
     spec = get_map(normalize_object(as_map(change.new)), "spec")
     old, new = get_map(normalize_object(as_map(change.old)), "spec").get("replicas"), spec.get("replicas")
     if not _has_replica_count(change.old) and change.title in index.no_longer_autoscaled:
@@ -237,6 +236,12 @@ def _predict_scaling(change: Change, index: WorkloadIndex, autoscaler: str) -> E
     if get_map(spec, _RETENTION).get("whenScaled") != "Delete":
         return Effect("reloads", f"{stopping}; the PVCs will be retained", path=_REPLICAS)
     return create_effect("scale-down-deletes-pvcs", change, _REPLICAS, stopping=stopping)
+
+
+def predict_autoscaler_takeover(change: Change, autoscaler: str, count: int, *, is_kept: bool = False) -> Effect:
+    """Return the effect of removing `replicas` from a workload with `count` pods. It is reset unless `is_kept`."""
+    name = "autoscaled" if is_kept or count < 2 else "autoscaled-from-one"
+    return create_effect(name, change, _REPLICAS, autoscaler=autoscaler, count=count)
 
 
 def _has_replica_count(workload: Mapping[str, Any] | None) -> bool:

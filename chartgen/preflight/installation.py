@@ -15,10 +15,13 @@ from chartgen.impact.object_diff import get_identity
 from chartgen.manifests import origin
 from chartgen.preflight.cluster.helm_storage import HelmRelease
 from chartgen.preflight.cluster.snapshot import HelmOwner, KubernetesObject, NotReadError, Query, Unreadable, get_kind
+from chartgen.preflight.field_probe import FieldProbe
 from chartgen.render.document import ELSE, Document, get_install_order
 from chartgen.schema import names
 from chartgen.schema.facts import Facts
+from chartgen.target import Target
 from chartgen.values import MergedValues, tree
+from chartgen.values.access_tracking import paths_overlap
 
 
 class Location(NamedTuple):
@@ -126,17 +129,27 @@ class Installation:
     def locate_field(self, data: KubernetesObject, path: KeyPath) -> Location:
         """Locate the value, patch or extra manifest that produced a field of one of `objects`.
 
-        The location is empty if the field comes from a default.
+        The location is empty if the field comes from a default, or if no trial render confirms the value.
         """
         field_value = tree.get_value(data, path)
-        return Location(*origin.find_field_origin(self._find_document(data), path, field_value, self.merged))
+        location = Location(*origin.find_field_origin(self._find_document(data), path, field_value, self.merged))
+        return (
+            location if not location.path or self.probe_field(data, path).is_produced_by(location.path) else Location()
+        )
 
-    def guess_field_key(self, data: KubernetesObject, path: KeyPath) -> KeyPath:
-        """Return the key of the value or default that produced a field of one of `objects`, or ()."""
+    def find_field_key(self, data: KubernetesObject, path: KeyPath) -> KeyPath:
+        """Return the key of the value or default that produces a field of one of `objects`, or ()."""
         location = self.locate_field(data, path)
-        if location.path or self._find_document(data).field_spans:
+        document = self._find_document(data)
+        is_patched = any(mark.span and paths_overlap(mark.path, path) for mark in document.changed_fields)
+        if location.path or document.field_spans or is_patched:
             return location.path
-        return origin.guess_value_path(self._find_document(data), path, tree.get_value(data, path), self.values)
+        key = origin.guess_value_path(document, path, tree.get_value(data, path), self.values)
+        return key if self.probe_field(data, path).is_produced_by(key) else ()
+
+    def probe_field(self, data: KubernetesObject, path: KeyPath) -> FieldProbe:
+        """Return the probe for a field of one of `objects`."""
+        return FieldProbe(self.values, Target(self.release, self.namespace), self._find_document(data), path)
 
     def attribute_to_release(self, finding: Finding) -> Finding:
         """If a finding is about a value that the release overrides, say so instead of pointing at the unused value."""

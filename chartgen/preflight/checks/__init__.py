@@ -16,6 +16,7 @@ TOPICS = {
     "gateway_api": "Cluster",
     "webhooks": "Cluster",
     "release": "Helm release",
+    "failed_revisions": "Helm release",
     "ownership": "Helm release",
     "manual_changes": "Helm release",
     "release_values": "Helm release",

@@ -7,9 +7,10 @@ from chartgen.diff.difference import UpgradeDiff
 from chartgen.findings import Finding, format_path
 from chartgen.findings.hints import suggest_command
 from chartgen.impact import unverified
-from chartgen.impact.consequences import HARMFUL_CONSEQUENCES, Effect
+from chartgen.impact.consequences import HARMFUL_CONSEQUENCES, Effect, sort_by_severity
 from chartgen.impact.effects import Impact
 from chartgen.impact.servers import find_consul_container, find_workload, read_servers
+from chartgen.impact.steps import Advice
 from chartgen.impact.upgrade_path import check_version_change
 from chartgen.kubernetes.accessors import get_map
 from chartgen.kubernetes.selectors import matches_label_selector
@@ -19,7 +20,9 @@ from chartgen.preflight.checks.release_values import list_dropped_keys
 from chartgen.preflight.cluster.live_objects import format_names, get_labels
 from chartgen.preflight.cluster.snapshot import KubernetesObject, Query, Snapshot
 from chartgen.preflight.installation import Installation, Location
-from chartgen.preflight.storage.volume_advice import refine_storage_advice
+from chartgen.preflight.pods.autoscaling import refine_autoscaler_takeover
+from chartgen.preflight.storage.server_data import have_servers_started
+from chartgen.preflight.storage.volume_advice import refine_storage_advice, select_advice_for_unstarted_servers
 
 MANUAL_STEPS_CODE = "upgrade-needs-steps"
 
@@ -82,18 +85,35 @@ def refine_difference(installation: Installation, difference: UpgradeDiff, clust
         old, new = impact.change.old, impact.change.new
         if impact.consequence == "refused" and old and new and _is_absent(new, installation, cluster):
             return replace(impact, effects=(Effect("restarts", "the live object was deleted, so Helm creates it"),))
-        return impact
+        return refine_autoscaler_takeover(impact, installation, cluster)
 
-    advice = difference.advice
+    advice = tuple(map(_omit_checked_steps, difference.advice))
     if (servers := _find_deployed_servers(installation)) is not None:
         is_deleted = _is_absent(servers, installation, cluster)
         advice = tuple(refine_storage_advice(item, installation, cluster, is_deleted=is_deleted) for item in advice)
+        if not have_servers_started(servers, installation, cluster):
+            advice = select_advice_for_unstarted_servers(advice)
     return replace(difference, impacts=tuple(map(refine, difference.impacts)), advice=advice)
 
 
-def _suggest_steps(installation: Installation) -> str:
-    """Refer to the steps of the preview, unless they may only be the result of values that were dropped by mistake."""
+def _omit_checked_steps(advice: Advice) -> Advice:
+    """Return the advice without the steps that a check of the preflight performs."""
+    steps, before = (tuple(step for step in part if not step.is_in_preflight) for part in (advice.steps, advice.before))
+    return replace(advice, steps=steps, before=before)
+
+
+def _suggest_steps(installation: Installation, difference: UpgradeDiff) -> str:
+    """Give the steps, unless they may only be the result of values that were dropped by mistake."""
+    # the preview shows all advice, but not every workaround
+    workarounds = (
+        effect.workaround_with_commands
+        for impact in difference.impacts
+        for effect in impact.effects
+        if effect.workaround and (effect.needs_operator or effect.consequence in HARMFUL_CONSEQUENCES)
+    )
     follow = "follow the steps in the upgrade preview"
+    if not any(item.steps for item in difference.advice if item.about != unverified.SUBJECT):
+        follow = next(workarounds, "review the changes in the upgrade preview")
     if keys := format_names(map(format_path, list_dropped_keys(installation))):
         return f"the cause may be that the upgrade drops the release's {keys}. If you intend that, {follow}"
     return follow
@@ -114,7 +134,8 @@ def check_upgrade_impact(installation: Installation, cluster: Snapshot) -> Itera
     if reason := replace(difference, impacts=impacts).harm_reason:
         harmful = (impact for impact in impacts if impact.consequence in HARMFUL_CONSEQUENCES)
         location = next(map(_locate_cause, harmful), Location())
-        yield location.report("upgrade-unsafe", f"the upgrade is unsafe: {reason}", hint=_suggest_steps(installation))
+        hint = _suggest_steps(installation, replace(difference, impacts=tuple(sort_by_severity(impacts))))
+        yield location.report("upgrade-unsafe", f"the upgrade is unsafe: {reason}", hint=hint)
 
 
 @check(
@@ -137,8 +158,10 @@ def check_manual_steps(installation: Installation, cluster: Snapshot) -> Iterato
         for impact in difference.impacts
         if any(effect.needs_operator and effect.workaround for effect in impact.effects)
     )
-    if reason := replace(difference, advice=procedures, impacts=with_workaround).operator_reason:
-        yield Finding(MANUAL_STEPS_CODE, f"the upgrade needs manual steps: {reason}", hint=_suggest_steps(installation))
+    manual = replace(difference, advice=procedures, impacts=with_workaround)
+    if reason := manual.operator_reason:
+        hint = _suggest_steps(installation, manual)
+        yield Finding(MANUAL_STEPS_CODE, f"the upgrade needs manual steps: {reason}", hint=hint)
         return
     reasons = (item.reason for item in advice if item.about == unverified.SUBJECT)
     if reason := replace(difference, advice=()).operator_reason or next(reasons, ""):

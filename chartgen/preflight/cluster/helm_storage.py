@@ -16,6 +16,14 @@ from chartgen.preflight.cluster.reader import list_items
 from chartgen.preflight.cluster.snapshot import HelmOwner, KubernetesObject, Unreadable
 
 
+class FailedRevision(NamedTuple):
+    """A revision that failed or has not finished, and that the next upgrade does not start from."""
+
+    number: int
+    objects: tuple[KubernetesObject, ...]
+    uses_server_side_apply: bool = False
+
+
 class HelmRelease(NamedTuple):
     """A Helm release that exists in the cluster."""
 
@@ -34,15 +42,26 @@ class HelmRelease(NamedTuple):
     deployed_revision: int | None = 1
     # true if Helm 4 installed the release; an upgrade keeps the apply method
     uses_server_side_apply: bool = False
+    # the revisions since the deployed one, newest first
+    failed_revisions: tuple[FailedRevision, ...] = ()
 
 
 def read_helm_release(kubectl: Kubectl, name: str, namespace: str) -> HelmRelease | Unreadable | None:
     """Return a release, or None if it does not exist."""
     if (driver := os.environ.get("HELM_DRIVER", "")) not in ("", "secret", "secrets"):
         return Unreadable(f"HELM_DRIVER is {driver}, but only releases in Secrets are supported")
-    selector = f"--selector=owner=helm,name={name},status!=superseded"
+    selector = f"owner=helm,name={name}"
+    release = _read_revisions(kubectl, namespace, f"{selector},status!=superseded")
+    if isinstance(release, HelmRelease) and release.failed_revisions:
+        # a failed rollback marks the failed revision before it as superseded
+        return _read_revisions(kubectl, namespace, selector)
+    return release
+
+
+def _read_revisions(kubectl: Kubectl, namespace: str, selector: str) -> HelmRelease | Unreadable | None:
+    flags = (f"--namespace={namespace}", f"--selector={selector}", "--output=json")
     try:
-        answer = kubectl.read_json("get", "secrets", f"--namespace={namespace}", selector, "--output=json")
+        answer = kubectl.read_json("get", "secrets", *flags)
     except KubectlError as error:
         return Unreadable(str(error))
     return decode_helm_release(list_items(answer))
@@ -60,10 +79,23 @@ def decode_helm_release(secrets: Sequence[KubernetesObject]) -> HelmRelease | Un
         return None
     revisions = sorted(secrets, key=_get_revision, reverse=True)
     current = next((secret for secret in revisions if _get_label(secret, "status") == "deployed"), revisions[0])
-    corrupt = Unreadable(f"Secret {current['metadata']['name']} is corrupt")
+    if isinstance(release := _decode_revision(current), Unreadable):
+        return release
+    status, failed = _get_label(revisions[0], "status"), []
+    for secret in revisions if status == "failed" or status.startswith("pending-") else ():
+        if secret is not current and _get_revision(secret) > (release.deployed_revision or 0):
+            if isinstance(other := _decode_revision(secret), Unreadable):
+                return other
+            failed.append(FailedRevision(other.revision, other.objects, other.uses_server_side_apply))
+    return release._replace(revision=_get_revision(revisions[0]), status=status, failed_revisions=tuple(failed))
+
+
+def _decode_revision(secret: KubernetesObject) -> HelmRelease | Unreadable:
+    """Decode one revision, as if the release had no others."""
+    corrupt = Unreadable(f"Secret {secret['metadata']['name']} is corrupt")
     try:
         # Kubernetes and Helm each add a layer of Base64
-        packed = base64.b64decode(base64.b64decode(get_map(current, "data").get("release", "")))
+        packed = base64.b64decode(base64.b64decode(get_map(secret, "data").get("release", "")))
         record = as_map(json.loads(gzip.decompress(packed) if packed.startswith(b"\x1f\x8b") else packed))
         manifest = str(record.get("manifest") or "")
         objects = manifest_reader.parse_manifests("the release's manifest", manifest) if manifest.strip() else ()
@@ -72,13 +104,13 @@ def decode_helm_release(secrets: Sequence[KubernetesObject]) -> HelmRelease | Un
     if not (chart := get_map(record, "chart")):
         return corrupt
     return HelmRelease(
-        revision=_get_revision(revisions[0]),
-        status=_get_label(revisions[0], "status"),
+        revision=_get_revision(secret),
+        status=_get_label(secret, "status"),
         chart_yaml=get_map(chart, "metadata"),
         objects=tuple(objects),
         values=get_map(record, "config"),
         chart_values=get_map(chart, "values"),
-        deployed_revision=_get_revision(current) if _get_label(current, "status") == "deployed" else None,
+        deployed_revision=_get_revision(secret) if _get_label(secret, "status") == "deployed" else None,
         uses_server_side_apply=record.get("apply_method") == "ssa",
     )
 

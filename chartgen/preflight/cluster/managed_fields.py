@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 from chartgen.findings import KeyPath
 from chartgen.kubernetes.accessors import as_map
 from chartgen.kubernetes.resources import parse_amount
-from chartgen.preflight.cluster.snapshot import KubernetesObject
+from chartgen.preflight.cluster.snapshot import KubernetesObject, get_kind
 from chartgen.values import tree
 
 # the key under which a trimmed object stores the result of `list_foreign_fields`
@@ -47,6 +47,13 @@ class ForeignField(NamedTuple):
         """Return the keys and list indexes of this field in an object that has it."""
         return _find_path(data, self.path) or ()
 
+    def is_set_in(self, live: KubernetesObject) -> bool:
+        """Return whether a live object may have this value. A map or list only has to exist."""
+        value = _get_field(live, self.path)
+        if isinstance(self.value, (dict, list)):
+            return bool(value)
+        return bool(value == self.value) or self.is_same_quantity(value)
+
     def is_same_quantity(self, other: Any) -> bool:
         """Return whether this is a resource quantity with the same amount as `other`, as 1Gi and 1024Mi."""
         return "f:resources" in self.path and parse_amount(self.value) == parse_amount(other) != 0
@@ -68,8 +75,13 @@ def find_conflicts(applied: KubernetesObject, live: KubernetesObject) -> list[Fo
     return [field for field in live.get(FOREIGN_FIELDS, ()) if _is_changed(field, _get_field(applied, field.path))]
 
 
+def is_three_way_patched(data: KubernetesObject) -> bool:
+    """Return whether client-side apply consults the live object. It patches other kinds from two manifests alone."""
+    return data["kind"] != "CustomResourceDefinition" and "." not in get_kind(data)
+
+
 def find_reverted_fields(
-    deployed: KubernetesObject, applied: KubernetesObject, live: KubernetesObject, *, is_three_way: bool
+    deployed: KubernetesObject, applied: KubernetesObject, live: KubernetesObject
 ) -> list[ForeignField]:
     """Return the manual changes of a trimmed live object that a client-side upgrade would overwrite.
 
@@ -78,7 +90,7 @@ def find_reverted_fields(
 
     def is_reverted(field: ForeignField) -> bool:
         old, new = _get_field(deployed, field.path), _get_field(applied, field.path)
-        is_patched = new is not None and (is_three_way or old != new)
+        is_patched = new is not None and (is_three_way_patched(applied) or old != new)
         is_expected = any(_is_contained(value, field.value) or field.is_same_quantity(value) for value in (old, new))
         return is_patched and field.value is not None and not is_expected
 

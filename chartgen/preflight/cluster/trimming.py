@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from typing import Any
 
+from chartgen.preflight.cluster.live_objects import get_labels
 from chartgen.preflight.cluster.managed_fields import FOREIGN_FIELDS, list_foreign_fields
 from chartgen.preflight.cluster.owners import get_annotated_release
 from chartgen.preflight.cluster.snapshot import KubernetesObject
@@ -62,13 +63,24 @@ _KEPT_FIELDS: Mapping[str, Mapping[str, Any]] = {
 
 def trim_object(data: KubernetesObject, kind: str) -> KubernetesObject:
     """Drop the fields that no check reads. Of `managedFields`, keep only what others have set on Helm's objects."""
-    trimmed = dict(_select_fields(data, _KEPT_FIELDS.get(kind)))
+    trimmed = dict(_select_fields(data, _get_kept_fields(data, kind)))
     trimmed["metadata"] = {key: value for key, value in trimmed["metadata"].items() if key != "managedFields"}
     if _LAST_APPLIED in (annotations := trimmed["metadata"].get("annotations") or {}):
         trimmed["metadata"]["annotations"] = {key: value for key, value in annotations.items() if key != _LAST_APPLIED}
     if kind != "Pod" and get_annotated_release(data) and (fields := list_foreign_fields(data)):
         trimmed[FOREIGN_FIELDS] = fields
     return {"kind": kind.partition(".")[0], **trimmed}
+
+
+def is_trimmed(live: KubernetesObject) -> bool:
+    """Return whether an object of the snapshot may lack fields that it has in the cluster."""
+    return _get_kept_fields(live, live["kind"]) is not None
+
+
+def _get_kept_fields(data: KubernetesObject, kind: str) -> Mapping[str, Any] | None:
+    # Consul's few Deployments are compared with failed revisions
+    is_whole = kind == "Deployment" and get_labels(data).get("chart") == "consul-helm"
+    return None if is_whole else _KEPT_FIELDS.get(kind)
 
 
 def _select_fields(node: Any, fields: Mapping[str, Any] | None) -> Any:

@@ -25,6 +25,21 @@ def is_bound(claim: KubernetesObject) -> bool:
     return get_map(claim, "status").get("phase") == "Bound"
 
 
+def have_servers_started(deployed: KubernetesObject, installation: Installation, cluster: Snapshot) -> bool:
+    """Return whether a server of the deployed StatefulSet may ever have run. If that cannot be read, one may."""
+    query = installation.make_query(deployed)
+    claims = Query("PersistentVolumeClaim", query.namespace)
+    if not (cluster.can_read(query) and cluster.can_read(claims) and deployed["spec"].get("volumeClaimTemplates")):
+        return True
+    if (live := cluster.find_object(query)) is None or get_map(live, "status").get("readyReplicas"):
+        return True
+    return any(
+        get_map(claim, "status").get("phase") != "Pending"
+        for claim in cluster.list_objects(claims.kind, claims.namespace)
+        if f"-{query.name}-" in claim["metadata"]["name"]
+    )
+
+
 def has_server_data(installation: Installation, cluster: Snapshot) -> bool:
     """Return whether the servers may already have data. If their PVCs cannot be read, they may."""
     if (volume := find_server_volume(installation)) is None:

@@ -11,6 +11,9 @@ from chartgen.preflight.installation import Installation
 from chartgen.preflight.storage.server_data import find_server_volume, has_server_data
 from chartgen.values import tree
 
+_REINSTALL = Step("Uninstall the release, delete its unbound PVCs, and install again.")
+_QUORUM_SUBJECTS = ("number of servers", "bootstrapExpect")
+
 
 def refine_storage_advice(advice: Advice, installation: Installation, cluster: Snapshot, *, is_deleted: bool) -> Advice:
     """Return the advice with only the steps that remain. `is_deleted` refers to the servers' StatefulSet."""
@@ -19,9 +22,15 @@ def refine_storage_advice(advice: Advice, installation: Installation, cluster: S
     if is_deleted:
         return _list_remaining_steps(advice, find_server_volume(installation), cluster)
     if not has_server_data(installation, cluster):
-        step = Step("Uninstall the release, delete its unbound PVCs, and install again.")
-        return replace(advice, reason="the servers' volumes are immutable, but hold no data yet", steps=(step,))
+        reason = "Kubernetes will reject the change to the servers' volumes. They are empty, so you can reinstall"
+        return replace(advice, reason=reason, steps=(_REINSTALL,))
     return advice
+
+
+def select_advice_for_unstarted_servers(advice: tuple[Advice, ...]) -> tuple[Advice, ...]:
+    """Return the advice that applies if no server has ever run: there is no quorum, and a reinstall needs no steps."""
+    reinstall = tuple(item for item in advice if _REINSTALL in item.steps)
+    return reinstall[:1] or tuple(item for item in advice if item.about not in _QUORUM_SUBJECTS)
 
 
 def _list_remaining_steps(advice: Advice, volume: Volume | None, cluster: Snapshot) -> Advice:

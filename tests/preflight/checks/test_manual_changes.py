@@ -1,13 +1,14 @@
 """Checks of fields that someone changed with another tool than Helm."""
 
 import copy
+import json
 from typing import Any
 
 import pytest
 
 from chartgen.preflight.checks import manual_changes, release
 from chartgen.values import tree
-from tests.support.preflight import make_helm_metadata, make_installation, make_release, run_check
+from tests.support.preflight import make_helm_metadata, make_installation, make_object, make_release, run_check
 
 LARGE = "server: {resources: {limits: {memory: 1024Mi}}}"
 
@@ -96,3 +97,42 @@ def test_live_value_that_may_be_secret_is_not_printed() -> None:
     (finding,) = check_client_side(live, values, values).findings
     assert finding.message.endswith("env[UPSTREAM].value") and "Zq7" not in str(finding)
     assert finding.hint.endswith("change server.extraEnvironmentVars.UPSTREAM")
+
+
+@pytest.mark.parametrize("values", ["{}", "connectInject: {failurePolicy: Fail}"])
+def test_value_is_named_only_for_the_field_that_it_produces(values: str) -> None:
+    for is_named in (False, True):
+        (live,) = copy.deepcopy(make_installation(values).list_objects("MutatingWebhookConfiguration"))
+        pod_webhook = next(item for item in live["webhooks"] if item["rules"][0]["resources"] == ["pods"])
+        webhook = pod_webhook if is_named else live["webhooks"][0]
+        webhook["failurePolicy"] = "Ignore"
+        fields = {"f:webhooks": {f"k:{json.dumps({'name': webhook['name']})}": {"f:failurePolicy": {}}}}
+        live["metadata"].update(make_helm_metadata(), managedFields=[{"manager": "kubectl-patch", "fieldsV1": fields}])
+        (finding,) = check_client_side(live, values, values).findings
+        assert ("connectInject.failurePolicy" in finding.hint) == is_named
+        assert bool(finding.path) == (is_named and values != "{}")
+
+
+@pytest.mark.parametrize(
+    ("component", "advice"),
+    [
+        ("mesh-gateway", "set meshGateway.autoscaling.enabled: true"),
+        ("ingress-gateway", "set ingressGateways.defaults.autoscaling.enabled: true"),
+        ("connect-injector", "remove spec.replicas with a patch"),
+    ],
+)
+def test_autoscaler_is_named_instead_of_a_fixed_count(component: str, advice: str) -> None:
+    values, name = "meshGateway: {enabled: true}\ningressGateways: {enabled: true}", f"consul-consul-{component}"
+    installation = make_installation(values, existing=make_release(values))
+    live = copy.deepcopy(
+        next(data for data in installation.list_objects("Deployment") if data["metadata"]["name"] == name)
+    )
+    live["spec"]["replicas"] = 4
+    entry = {"manager": "kube-controller-manager", "fieldsV1": {"f:spec": {"f:replicas": {}}}}
+    live["metadata"].update(make_helm_metadata(), managedFields=[entry])
+    kind = "HorizontalPodAutoscaler"
+    autoscaler = make_object(kind, "mine", "consul", spec={"scaleTargetRef": {"kind": "Deployment", "name": name}})
+    for forbidden, subject in (([], f"{kind}/mine"), ([kind], f"the {kind}")):
+        check = manual_changes.check_reverted_changes
+        (finding,) = run_check(check, installation, [live, autoscaler], forbidden=forbidden).findings
+        assert f"{subject} changed" in finding.message and advice in finding.hint

@@ -7,13 +7,21 @@ from typing import Any
 import pytest
 
 from chartgen.compiler.options import Options
+from chartgen.diff.text import format_diff
 from chartgen.preflight.candidate import Candidate
 from chartgen.preflight.checks import upgrade
 from chartgen.preflight.installation import Installation
 from chartgen.target import Target
 from chartgen.values import source
 from chartgen.values.inputs import LoadedValues
-from tests.support.preflight import make_installation, make_object, make_release, make_snapshot, run_check
+from tests.support.preflight import (
+    make_helm_metadata,
+    make_installation,
+    make_object,
+    make_release,
+    make_snapshot,
+    run_check,
+)
 
 RUNNING = "connectInject: {enabled: false}\nserver: {replicas: 3}\n"
 RESTARTING = f"{RUNNING}global: {{logLevel: debug}}\n"
@@ -21,8 +29,8 @@ MESH = make_object("Mesh", "mesh", "apps", api_version="consul.hashicorp.com/v1a
 
 
 @cache
-def plan_upgrade(old: str, new: str) -> Installation:
-    existing = make_release(old)
+def plan_upgrade(old: str, new: str, old_consul: str | None = None) -> Installation:
+    existing = make_release(old, consul=old_consul)
     candidate = Candidate(LoadedValues((source.read_text(new, "values.yaml"),)), Options())
     difference, _ = candidate.assess_upgrade(existing, Target("consul", "consul"))
     return replace(make_installation(new, existing=existing), difference=difference)
@@ -85,7 +93,7 @@ def test_only_real_steps_block_the_upgrade(change: str, code: str, severity: str
 def test_servers_without_data_get_no_migration_steps() -> None:
     installation = plan_upgrade(RUNNING, RUNNING.replace("3}", "3, storageClass: fast}"))
     (finding,) = run_check(upgrade.check_upgrade_impact, installation, [make_servers()]).findings
-    assert finding.message.endswith("hold no data yet")
+    assert finding.message.endswith("They are empty, so you can reinstall")
 
 
 def test_removing_two_servers_at_once_is_an_error() -> None:
@@ -131,3 +139,64 @@ def test_upgrade_path_starts_at_the_image_that_really_runs(tag: str, status: str
     spec = {"containers": [{"name": "consul", "image": f"hashicorp/consul:{tag}"}]}
     pod = make_object("Pod", "server-0", "consul", metadata=servers["spec"]["template"]["metadata"], spec=spec)
     assert run_check(upgrade.check_running_version, plan_upgrade(RUNNING, RUNNING), [servers, pod]).status == status
+
+
+@pytest.mark.parametrize(
+    ("replicas", "manager", "is_server_side", "is_reset"),
+    [(2, "kube-controller-manager", True, False), (2, "helm", True, True), (1, "kube-controller-manager", False, True)],
+)
+def test_autoscaler_takeover_follows_the_live_count(
+    replicas: int, manager: str, is_server_side: bool, is_reset: bool
+) -> None:
+    old = f"meshGateway: {{enabled: true, replicas: {replicas}}}"
+    planned = plan_upgrade(old, old.replace("}", ", autoscaling: {enabled: true}}"))
+    installation = replace(planned, stored_release=planned.existing._replace(uses_server_side_apply=is_server_side))
+    metadata = {
+        **make_helm_metadata(),
+        "managedFields": [{"manager": manager, "fieldsV1": {"f:spec": {"f:replicas": {}}}}],
+    }
+    live = make_object("Deployment", "consul-consul-mesh-gateway", "consul", metadata=metadata, spec={"replicas": 4})
+    errors = [
+        item
+        for item in run_check(upgrade.check_manual_steps, installation, [live]).findings
+        if item.severity == "error"
+    ]
+    assert len(errors) == is_reset
+    cluster = make_snapshot([upgrade.check_manual_steps], installation, [live])
+    assert "→ 1" not in format_diff(upgrade.refine_difference(installation, installation.difference, cluster))
+    assert all("from 4 pods" in error.message and "second field manager" in error.hint for error in errors)
+
+
+@pytest.mark.parametrize(("change", "subjects"), [(", storageClass: fast", ["storage"]), ("", [])])
+def test_servers_that_never_started_get_no_quorum_procedure(change: str, subjects: list[str]) -> None:
+    installation = plan_upgrade(RUNNING.replace("3", "5"), RUNNING.replace("3", f"3{change}"))
+
+    def list_subjects(phase: str, **options: Any) -> list[str]:
+        claim = make_object(
+            "PersistentVolumeClaim", "data-consul-consul-consul-server-4", "consul", status={"phase": phase}
+        )
+        cluster = make_snapshot([upgrade.check_upgrade_impact], installation, [make_servers(0), claim], **options)
+        return [item.about for item in upgrade.refine_difference(installation, installation.difference, cluster).advice]
+
+    assert list_subjects("Pending") == subjects
+    assert "number of servers" in list_subjects("Bound")
+    assert "number of servers" in list_subjects("Pending", forbidden=["PersistentVolumeClaim"])
+
+
+def test_version_upgrade_omits_what_preflight_checks() -> None:
+    values = "global: {acls: {manageSystemACLs: true}}"
+    installation = plan_upgrade(values, values, "2.0")
+    cluster = make_snapshot([upgrade.check_manual_steps], installation)
+    preview = format_diff(upgrade.refine_difference(installation, installation.difference, cluster))
+    for step in ("Linux 5.2", "kubectl version"):
+        assert step in format_diff(installation.difference) and step not in preview
+    assert "CRDs (changed)" in preview and "openAPIV3Schema" not in preview
+    assert not any(".. " in item.summary for item in installation.difference.advice)
+
+
+@pytest.mark.parametrize("details", [False, True])
+def test_preview_names_no_option_of_diff(details: bool) -> None:
+    old, new = (RUNNING.replace("3}", f"3, extraConfig: '{{\"log_json\":{space}true}}'}}") for space in ("", "  "))
+    difference = plan_upgrade(old, new).difference
+    assert "--spelling" in format_diff(difference, details=details)
+    assert "--spelling" not in format_diff(difference, details=details, has_diff_options=False)

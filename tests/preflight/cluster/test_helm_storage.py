@@ -20,6 +20,14 @@ def test_content_is_of_the_deployed_revision_and_status_of_the_last() -> None:
     assert decode_helm_release([make_revision(1, "failed")]).deployed_revision is None
 
 
+def test_failed_revisions_are_those_since_the_deployed_one() -> None:
+    statuses = ("failed", "deployed", "superseded", "failed")
+    release = decode_helm_release([make_revision(number, status) for number, status in enumerate(statuses, 1)])
+    assert [revision.number for revision in release.failed_revisions] == [4, 3]
+    corrupt = {**make_revision(2, "failed"), "data": {}}
+    assert isinstance(decode_helm_release([make_revision(1, "deployed"), corrupt]), Unreadable)
+
+
 @pytest.mark.parametrize("content", [b"", b"\x1f\x8b\x08", b"[]", b"\xff", b'{"chart": {"a": 1}, "manifest": "a: ["}'])
 def test_corrupt_release_is_unreadable(content: bytes) -> None:
     secret = {**make_revision(1, "deployed"), "data": {"release": base64.b64encode(base64.b64encode(content)).decode()}}
