@@ -14,6 +14,7 @@ from typing import Any
 from unittest import mock
 
 import chartgen
+from chartgen.kubernetes.resources import parse_amounts
 from chartgen.values import merging, tree
 from tests.cluster import programs
 from tests.cluster.api import NAMES
@@ -137,7 +138,7 @@ class Trial:
             is_done = helm.returncode == 0
             controllers = [data for name in _CONTROLLERS for data in self._list(name, "/apis/apps/v1")]
             if is_done and all(map(_is_rolled_out, controllers)):
-                return ""
+                return "\n".join(_list_overrun_quotas(self._list("resourcequotas")))
             jobs, pods = self._list("jobs", "/apis/batch/v1"), self._list("pods")
             waiting = [data for data in controllers if not _is_rolled_out(data)]
             waiting += [job for job in jobs if not job["status"].get("succeeded")]
@@ -220,6 +221,14 @@ def _is_rolled_out(controller: Object) -> bool:
         counts = [controller["spec"]["replicas"]]
         counts += [status.get(name, 0) for name in ("replicas", "updatedReplicas", "readyReplicas")]
     return status.get("observedGeneration") == controller["metadata"]["generation"] and len(set(counts)) == 1
+
+
+def _list_overrun_quotas(quotas: Iterable[Object]) -> Iterator[str]:
+    """Yield each limit that the pods exceed. While Kubernetes recounts a quota, it sometimes admits a pod too many."""
+    for quota in quotas:
+        hard, used = (parse_amounts(quota["status"].get(field, {})) for field in ("hard", "used"))
+        names = (name for name in hard if re.search("pods|cpu|memory", name))
+        yield from (f"the running pods have exceeded quota {name}" for name in names if used[name] > hard[name])
 
 
 def _list_pod_problems(pods: Iterable[Object]) -> Iterator[str]:
