@@ -94,6 +94,14 @@ class Installation:
         """Whether the release injects sidecars into users' pods."""
         return bool(Facts(schema.create_values_view(schema.fill_removed_defaults(self.values))).connect_inject)
 
+    @property
+    def restarts_servers(self) -> bool:
+        """Whether `diff` predicts that the upgrade restarts a server, which lowering the partition also does."""
+        return self.difference is not None and any(
+            impact.change.title == f"StatefulSet/{self.fullname}-server" and impact.consequence == "restarts"
+            for impact in self.difference.impacts
+        )
+
     @cached_property
     def namespaces(self) -> tuple[str, ...]:
         """The release's namespace, followed by the other namespaces that objects are created in."""

@@ -13,12 +13,14 @@ from chartgen.compiler import pipeline
 from chartgen.compiler.checks import CheckResult
 from chartgen.compiler.options import Options
 from chartgen.preflight import checklist, queries
+from chartgen.preflight.candidate import Candidate
 from chartgen.preflight.checklist import Check, CheckOutcome
 from chartgen.preflight.checks.ownership import list_other_releases
 from chartgen.preflight.cluster.helm_storage import HelmRelease
 from chartgen.preflight.cluster.snapshot import Permission, Query, Snapshot, Unreadable, get_kind, is_selected
 from chartgen.preflight.cluster.trimming import trim_object
 from chartgen.preflight.installation import Installation, plan_installation
+from chartgen.target import Target
 from chartgen.values import source
 from chartgen.values.inputs import LoadedValues
 
@@ -80,6 +82,15 @@ def make_release(values: str = "{}", *, consul: str | None = None, **fields: Any
     objects = [data for data in installed.objects if "helm.sh/hook" not in data["metadata"].get("annotations", {})]
     chart = installed.chart
     return HelmRelease(chart_yaml=chart.chart_yaml, objects=tuple(objects), chart_values=chart.values, **fields)
+
+
+@cache
+def plan_upgrade(old: str, new: str, old_consul: str | None = None) -> Installation:
+    """Plan the upgrade between two values files, with the verdict of `diff`."""
+    existing = make_release(old, consul=old_consul)
+    candidate = Candidate(LoadedValues((source.read_text(new, "values.yaml"),)), Options())
+    difference, _ = candidate.assess_upgrade(existing, Target("consul", "consul"))
+    return replace(make_installation(new, existing=existing), difference=difference)
 
 
 def make_snapshot(

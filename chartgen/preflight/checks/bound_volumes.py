@@ -2,6 +2,7 @@
 
 import json
 from collections.abc import Iterator
+from dataclasses import replace
 
 from chartgen.chart.requirements import Volume
 from chartgen.findings import Finding
@@ -79,8 +80,10 @@ def _index_claims_by_pod(volume: Volume, cluster: Snapshot) -> dict[str, Kuberne
 
 
 def _find_rollout(volume: Volume, installation: Installation, cluster: Snapshot) -> Rollout:
+    """Return the servers' rollout. A staged rollout keeps only some pods, so each pod counts as replaced."""
     planned = rollouts.plan_rollouts(installation, cluster)
-    return next(item for item in planned if (item.workload.kind, item.workload.name) == (volume.kind, volume.name))
+    rollout = next(item for item in planned if (item.workload.kind, item.workload.name) == (volume.kind, volume.name))
+    return replace(rollout, keeps_pods=False) if installation.restarts_servers else rollout
 
 
 def _report_terminating(claims: list[KubernetesObject], rollout: Rollout, cluster: Snapshot) -> Finding:

@@ -201,11 +201,7 @@ def check_server_health(installation: Installation, cluster: Snapshot) -> Iterat
         return
     name, replicas, status = live["metadata"]["name"], live["spec"].get("replicas", 1), get_map(live, "status")
     ready, updated = status.get("readyReplicas", 0), status.get("updatedReplicas", 0)
-    restarts_servers = installation.difference is not None and any(
-        impact.change.title == f"StatefulSet/{name}" and impact.consequence == "restarts"
-        for impact in installation.difference.impacts
-    )
-    risk = "; restarting more servers can lose quorum" if restarts_servers and ready else ""
+    risk = "; restarting more servers can lose quorum" if installation.restarts_servers and ready else ""
     if ready < replicas:
         selector = ",".join(f"{key}={value}" for key, value in get_map(live["spec"]["selector"], "matchLabels").items())
         describe = f"{cluster.kubectl} describe pods --namespace {installation.namespace} --selector {selector}"
@@ -217,7 +213,7 @@ def check_server_health(installation: Installation, cluster: Snapshot) -> Iterat
             is_certain=bool(risk),
             hint=suggest_command(describe, f"{advice}. To see what is wrong, run "),
         )
-    elif updated < replicas and restarts_servers:
+    elif updated < replicas and installation.restarts_servers:
         partition = get_map(get_map(live["spec"], "updateStrategy"), "rollingUpdate").get("partition")
         watch = f"{cluster.kubectl} rollout status statefulset/{name} --namespace {installation.namespace}"
         yield Finding(

@@ -3,7 +3,7 @@
 import pytest
 
 from chartgen.preflight.checks.bound_volumes import check_claim_state, check_volume_nodes
-from tests.support.preflight import make_installation, make_object, make_release, run_check
+from tests.support.preflight import make_object, plan_upgrade, run_check
 from tests.support.storage import CLAIMS, make_claim, make_volume
 
 RUNNING = "global: {name: consul}\nconnectInject: {enabled: false}\n"
@@ -14,12 +14,12 @@ IN_ZONE = {"matchExpressions": [{"key": "zone", "operator": "In", "values": ["a"
 PINNED = make_volume("disk", nodeAffinity={"required": {"nodeSelectorTerms": [IN_ZONE]}})
 
 
-def check_upgrade(check, values, objects, **cluster):
-    release = make_release(RUNNING)
-    (servers,) = (data for data in release.objects if data["kind"] == "StatefulSet")
+def check_upgrade(check, values, objects, running=RUNNING, **cluster):
+    installation = plan_upgrade(running, values)
+    (servers,) = (data for data in installation.deployed_objects if data["kind"] == "StatefulSet")
     labels = {"labels": servers["spec"]["template"]["metadata"]["labels"]}
     pod = make_object("Pod", "consul-server-0", "consul", metadata=labels, spec={"nodeName": "a", "containers": []})
-    return run_check(check, make_installation(values, existing=release), [pod, *objects], **cluster)
+    return run_check(check, installation, [pod, *objects], **cluster)
 
 
 def make_node(zone, **spec):
@@ -51,6 +51,17 @@ def test_terminating_pvc_without_a_pod_only_delays_the_install():
 def test_restarted_server_needs_a_node_near_its_volume(values, nodes, reason):
     outcome = check_upgrade(check_volume_nodes, values, [CLAIM, PINNED, make_node("b"), *nodes])
     assert [finding.message.rpartition(" are ")[2] for finding in outcome.findings] == ([reason] if reason else [])
+
+
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [("updatePartition: 3", "updatePartition: 0"), ("", "updatePartition: 1, logLevel: debug")],
+    ids=["released", "partly held"],
+)
+def test_staged_rollout_counts_as_a_restart(old, new):
+    running, values = (f"{RUNNING}server: {{replicas: 3, {options}}}" for options in (old, new))
+    assert check_upgrade(check_claim_state, values, [TERMINATING], running).status == "failed"
+    assert check_upgrade(check_volume_nodes, values, [CLAIM, PINNED], running).status == "failed"
 
 
 def test_unreadable_volume_is_not_checked():

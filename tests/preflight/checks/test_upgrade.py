@@ -1,39 +1,24 @@
 """Checks before an upgrade."""
 
 from dataclasses import replace
-from functools import cache
 from typing import Any
 
 import pytest
 
-from chartgen.compiler.options import Options
 from chartgen.diff.text import format_diff
-from chartgen.preflight.candidate import Candidate
 from chartgen.preflight.checks import upgrade
-from chartgen.preflight.installation import Installation
-from chartgen.target import Target
-from chartgen.values import source
-from chartgen.values.inputs import LoadedValues
 from tests.support.preflight import (
     make_helm_metadata,
     make_installation,
     make_object,
-    make_release,
     make_snapshot,
+    plan_upgrade,
     run_check,
 )
 
 RUNNING = "connectInject: {enabled: false}\nserver: {replicas: 3}\n"
 RESTARTING = f"{RUNNING}global: {{logLevel: debug}}\n"
 MESH = make_object("Mesh", "mesh", "apps", api_version="consul.hashicorp.com/v1alpha1")
-
-
-@cache
-def plan_upgrade(old: str, new: str, old_consul: str | None = None) -> Installation:
-    existing = make_release(old, consul=old_consul)
-    candidate = Candidate(LoadedValues((source.read_text(new, "values.yaml"),)), Options())
-    difference, _ = candidate.assess_upgrade(existing, Target("consul", "consul"))
-    return replace(make_installation(new, existing=existing), difference=difference)
 
 
 def make_servers(ready: int = 3, updated: int = 3) -> dict[str, Any]:
