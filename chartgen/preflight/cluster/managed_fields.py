@@ -43,6 +43,11 @@ class ForeignField(NamedTuple):
             step[2:] if step.startswith("f:") else str(json.loads(step[2:]).get("name", "")) for step in self.path
         )
 
+    @property
+    def is_set_by_helm(self) -> bool:
+        """Whether the manager is Helm under another name, such as Flux's `helm-controller`."""
+        return "helm" in self.manager
+
     def find_path(self, data: KubernetesObject) -> KeyPath:
         """Return the keys and list indexes of this field in an object that has it."""
         return _find_path(data, self.path) or ()
@@ -94,8 +99,7 @@ def find_reverted_fields(
         is_expected = any(_is_contained(value, field.value) or field.is_same_quantity(value) for value in (old, new))
         return is_patched and field.value is not None and not is_expected
 
-    # Flux and Terraform run Helm under their own names, such as `helm-controller`
-    return [field for field in live.get(FOREIGN_FIELDS, ()) if "helm" not in field.manager and is_reverted(field)]
+    return [field for field in live.get(FOREIGN_FIELDS, ()) if not field.is_set_by_helm and is_reverted(field)]
 
 
 def _list_leaf_paths(fields: Mapping[str, Any]) -> Iterator[tuple[str, ...]]:

@@ -46,7 +46,7 @@ def refine_autoscaler_takeover(impact: Impact, installation: Installation, clust
         return impact
     # server-side apply keeps a field that has another manager; client-side apply removes it in any case
     is_kept = installation.existing.uses_server_side_apply and any(
-        field.names == _REPLICAS and "helm" not in field.manager for field in live.get(FOREIGN_FIELDS, ())
+        field.names == _REPLICAS and not field.is_set_by_helm for field in live.get(FOREIGN_FIELDS, ())
     )
     count = tree.get_value(live, _REPLICAS) or 0
     effect = predict_autoscaler_takeover(change, f"{_HPA}/{autoscaler['metadata']['name']}", count, is_kept=is_kept)
